@@ -3,7 +3,12 @@ import { errorText } from '#core/base/error-text.ts';
 /** What is wrong with a server, with the reason for a condition. */
 export interface ServerFailure {
   readonly reason:
-    'HostNotAllowed' | 'Unreachable' | 'AuthenticationFailed' | 'NotPermitted' | 'UnsupportedServer' | 'WritesRefused';
+    | 'HostNotAllowed'
+    | 'Unreachable'
+    | 'AuthenticationFailed'
+    | 'NotPermitted'
+    | 'UnsupportedServer'
+    | 'WritesRefused';
   /** For a person, with a way to solve the problem. Names the server, but never an account's secret. */
   readonly message: string;
 }

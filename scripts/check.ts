@@ -6,7 +6,7 @@ const started = performance.now();
 const outcomes = await runChecks(allChecks);
 const failed = outcomes.filter(({ code }) => code !== 0);
 const took = durationText(performance.now() - started);
-const advice = failed.some(({ name }) => name === 'format' || name === 'lint')
+const advice = failed.some(({ name }) => name === 'format' || name === 'lint and types')
   ? '; npm run fix mends what can be mended'
   : '';
 console.log(

@@ -5,34 +5,10 @@ const AT_ONCE = 2;
 const REMIND_AFTER_MS = 10_000;
 
 const bin = (name: string): string => join(ROOT, 'node_modules', '.bin', name);
-const cache = (name: string): string => join('node_modules', '.cache', 'arpeggio', name);
 
-const lint: Command = { name: 'lint', argv: ['node', bin('eslint'), '.', '--max-warnings', '0'] };
-const types: Command = {
-  name: 'types',
-  argv: ['node', bin('tsc'), '--incremental', '--tsBuildInfoFile', cache('tsbuildinfo')],
-};
-/** What runs in a browser knows other names, so the dashboard's page and its tests have types of their own. */
-const typesOf = (folder: string, name: string): Command => ({
-  name,
-  argv: ['node', bin('tsc'), '-p', folder, '--incremental', '--tsBuildInfoFile', cache(`${name}.tsbuildinfo`)],
-});
-const pageTypes = typesOf('dashboard/page', 'page types');
-const pageTestTypes = typesOf('test/integration/dashboard-page', 'page test types');
-const format: Command = {
-  name: 'format',
-  argv: [
-    'node',
-    bin('prettier'),
-    '--check',
-    '--cache',
-    '--cache-location',
-    cache('prettier'),
-    '--log-level',
-    'warn',
-    '.',
-  ],
-};
+/** It checks each file's types by the nearest tsconfig.json: what runs in a browser knows other names. */
+const lint: Command = { name: 'lint and types', argv: ['node', bin('oxlint'), '--deny-warnings'] };
+const format: Command = { name: 'format', argv: ['node', bin('oxfmt'), '--check'] };
 const generated: Command = { name: 'generated files', argv: ['node', 'scripts/generate.ts', '--check'] };
 const boundaries: Command = {
   name: 'boundaries',
@@ -44,7 +20,7 @@ const unit: Command = {
 };
 
 /** Checks that do not run the product. The slowest come first, so that two cores finish at about the same time. */
-export const staticChecks: readonly Command[] = [lint, types, pageTypes, pageTestTypes, format, generated];
+export const staticChecks: readonly Command[] = [lint, generated, format];
 
 /** All of `npm run check`. */
 export const allChecks: readonly Command[] = [...staticChecks, unit, boundaries];

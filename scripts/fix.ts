@@ -5,8 +5,8 @@ const bin = (name: string): string => join(ROOT, 'node_modules', '.bin', name);
 
 const steps: readonly Command[] = [
   { name: 'generated files', argv: ['node', 'scripts/generate.ts'] },
-  { name: 'lint', argv: ['node', bin('eslint'), '.', '--fix'] },
-  { name: 'format', argv: ['node', bin('prettier'), '--write', '--log-level', 'warn', '.'] },
+  { name: 'lint', argv: ['node', bin('oxlint'), '--fix'] },
+  { name: 'format', argv: ['node', bin('oxfmt')] },
 ];
 
 let failed = 0;

@@ -108,3 +108,15 @@ describe('the core reaches for nothing outside', () => {
     expect(guilty.map(({ at, line }) => `${at} ${line.trim()}`)).toEqual([]);
   });
 });
+
+describe("the dashboard's page", () => {
+  // The names of tasks, errors and results are strangers' text. React writes it as text.
+  const readsHtml =
+    /\b(?:innerHTML|outerHTML|insertAdjacentHTML|createContextualFragment|parseFromString|setHTMLUnsafe|srcdoc|srcDoc|dangerouslySetInnerHTML)\b/;
+  test('reads no text as HTML', () => {
+    const folder = join(root, 'dashboard', 'page');
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => /\.tsx?$/.test(path));
+    expect(files.length).toBeGreaterThan(10);
+    expect(files.filter((path) => readsHtml.test(readFileSync(join(folder, path), 'utf8')))).toEqual([]);
+  });
+});

@@ -2,7 +2,7 @@
 export type GivenWorkflow = string | URL | object;
 
 /** A task, or what stands in for it. */
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- a task takes whatever its callers send
+// oxlint-disable-next-line typescript/no-explicit-any -- a task takes whatever its callers send
 export type Task = (...args: any[]) => unknown;
 
 export interface TestOptions {

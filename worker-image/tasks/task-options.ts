@@ -1,5 +1,5 @@
 /** The class of an error, or its name. */
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- the constructor of an error may take anything
+// oxlint-disable-next-line typescript/no-explicit-any -- the constructor of an error may take anything
 export type ErrorKind = (abstract new (...args: any[]) => unknown) | string;
 
 /**

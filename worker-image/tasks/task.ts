@@ -2,7 +2,7 @@ import { isMainThread } from 'node:worker_threads';
 import { demandUsable } from './check-options.ts';
 import type { TaskOptions } from './task-options.ts';
 
-// eslint-disable-next-line @typescript-eslint/no-explicit-any -- a task takes whatever its callers send
+// oxlint-disable-next-line typescript/no-explicit-any -- a task takes whatever its callers send
 export type TaskFunction = (...args: any[]) => unknown;
 
 /** A registered symbol, which is the same in every copy of this module: tests may load a second copy. */

@@ -2,7 +2,22 @@ import { isGap, type Cursor } from './cursor.ts';
 
 /** What begins a token; `plain` for text without quotes. */
 export type Indicator =
-  '[' | ']' | '{' | '}' | ',' | '-' | '?' | ':' | '*' | '&' | '!' | '|' | '>' | "'" | '"' | 'plain';
+  | '['
+  | ']'
+  | '{'
+  | '}'
+  | ','
+  | '-'
+  | '?'
+  | ':'
+  | '*'
+  | '&'
+  | '!'
+  | '|'
+  | '>'
+  | "'"
+  | '"'
+  | 'plain';
 
 const everywhere = new Set(['[', ']', '{', '}', ',', '*', '&', '!', "'", '"']);
 /** What begins a token before a blank, and a text before anything else. */

@@ -6,7 +6,14 @@ import { isInFlight, slotBytes, slotStates, type Slots, type SlotState } from '.
  * `Continued`: it failed, but what follows runs anyway.
  */
 export type ElementState =
-  'Waiting' | 'Active' | 'Succeeded' | 'PassedOver' | 'Continued' | 'Failed' | 'Cancelled' | 'Skipped';
+  | 'Waiting'
+  | 'Active'
+  | 'Succeeded'
+  | 'PassedOver'
+  | 'Continued'
+  | 'Failed'
+  | 'Cancelled'
+  | 'Skipped';
 
 /** Whether an element has ended, one way or the other. */
 export function isOver(state: ElementState): boolean {

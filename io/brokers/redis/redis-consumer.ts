@@ -22,7 +22,8 @@ const clearSuspects = redisScript(clearScript);
 
 /** Where results are stored: in a database of the broker's server, or on another server. */
 export type ResultsPlace =
-  { readonly db: number; readonly prefix: string; readonly expiresSeconds: number } | { readonly store: ResultStore };
+  | { readonly db: number; readonly prefix: string; readonly expiresSeconds: number }
+  | { readonly store: ResultStore };
 
 export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSubscriber'> {
   /** Opens one more client for a blocking call or a subscription. */

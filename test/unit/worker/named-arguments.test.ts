@@ -1,4 +1,4 @@
-/* eslint-disable @typescript-eslint/unbound-method, @typescript-eslint/no-unsafe-return -- functions as users write them */
+/* oxlint-disable typescript/unbound-method, typescript/no-unsafe-return -- functions as users write them */
 import { describe, expect, test } from 'vitest';
 import { parametersOf } from '#worker/tasks/parameters.ts';
 import { placeArguments } from '#worker/tasks/place-arguments.ts';
@@ -29,7 +29,7 @@ describe('named arguments come to the parameters of their names', () => {
     { call: add, args: [1], named: { y: 2 }, expected: [1, 2] },
     { call: add, named: { y: 2 }, expected: [undefined, 2] },
     { call: (x: number) => x, named: { x: 1 }, expected: [1] },
-    // prettier-ignore
+    // oxfmt-ignore
     { call: eval('async x => x') as TaskFunction, named: { x: 1 }, expected: [1] },
     { call: eval('x => (y => x)') as TaskFunction, named: { x: 1 }, expected: [1] },
     { call: methods.scale, named: { by: 3, image: 'a' }, expected: ['a', 3] },

@@ -15,7 +15,7 @@ test('a log that has ended is not read from its beginning again and again', asyn
   const asked: unknown[] = [];
   const client = {
     call: async () => Promise.resolve(JSON.stringify({ metadata: {}, items: [{ metadata: { name: 'cpu-1' } }] })),
-    // eslint-disable-next-line @typescript-eslint/require-await -- as the client does
+    // oxlint-disable-next-line typescript/require-await -- as the client does
     async *watch({ query }: { readonly query: { readonly sinceTime: string } }) {
       asked.push(query.sinceTime);
       yield* log.filter((line) => line >= query.sinceTime);
