@@ -24,6 +24,10 @@ interface Stretch {
   readonly sinceMs: number;
   /** Messages that were sent in it, by the UID of their run. */
   readonly sent: Map<string, number>;
+  /** Those of them that are not known to have expired before a worker took them, as `UID slot`. */
+  readonly unexpired: Set<string>;
+  /** How many of them expired so, by the UID of their run. They took no worker from the other run. */
+  readonly expired: Map<string, number>;
   /** When the less urgent one sent something that it had no right to, should the other go on waiting. */
   outOfTurnAtMs?: number;
 }
@@ -70,7 +74,7 @@ export class TurnJudge {
     }
     if (this.#waiting.has(workflow.uid)) return;
     for (const other of this.#waiting.values()) {
-      this.#stretches.set(pairOf(workflow, other), { sinceMs: nowMs, sent: new Map() });
+      this.#stretches.set(pairOf(workflow, other), { sinceMs: nowMs, sent: new Map(), unexpired: new Set(), expired: new Map() });
       const isAlike = priorityOf(workflow) === priorityOf(other);
       this.#coverage.add('Held back', isAlike ? 'Beside one as urgent' : 'Beside a more urgent one');
     }
@@ -86,15 +90,27 @@ function isHeld({ isDeleted, wasSuspended }: WorkflowCase, { ledger, head }: Sto
 function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): void {
   const { workflow, request, queue } = taken;
   const { sent } = stretch;
-  const count = request.publishes.filter((each) => !each.isCleanUp && queueOf(each) === queue).length;
-  const so = (sent.get(workflow.uid) ?? 0) + count;
-  sent.set(workflow.uid, so);
+  const publishes = request.publishes.filter((each) => !each.isCleanUp && queueOf(each) === queue);
+  const count = publishes.length;
+  sent.set(workflow.uid, (sent.get(workflow.uid) ?? 0) + count);
+  const so = (sent.get(workflow.uid) ?? 0) - expiredIn(stretch, taken);
+  for (const { at } of publishes) stretch.unexpired.add(`${workflow.uid} ${at}`);
   const urgency = priorityOf(workflow) - priorityOf(other);
   if (urgency === 0) judgeAlike(taken, other, so - (sent.get(other.uid) ?? 0));
   else if (urgency > 0) judgeUrgent(taken, other, stretch);
   else if (count > 0 && taken.nowMs > stretch.sinceMs + keptForMs + mostCalls * taken.latencyMs) {
     stretch.outOfTurnAtMs ??= taken.nowMs;
   }
+}
+
+/** Notes the messages of this stretch whose expiry this change records. Returns how many of the run have expired in all. */
+function expiredIn({ unexpired, expired }: Stretch, { workflow: { uid }, request }: TurnTaken): number {
+  let count = expired.get(uid) ?? 0;
+  for (const { at, keep } of request.records) {
+    if (keep?.includes('"exc_type":"Expired"') === true && unexpired.delete(`${uid} ${at}`)) count += 1;
+  }
+  expired.set(uid, count);
+  return count;
 }
 
 function queueOf({ dispatch }: AdvanceRequest['publishes'][number]): string {
