@@ -17,7 +17,7 @@ import { brokerSuite, type BrokerUnderTest } from './broker-suite.ts';
 import { suspectsSuite } from './suspects-suite.ts';
 import { trafficSuite } from './traffic-suite.ts';
 
-const redis = redisOfFile();
+const redis = redisOfFile(() => ({ inContainer: true }));
 const other = redisOfFile();
 const client = (db = 0): Redis => redis.client({ db });
 const consumers: Consumer[] = [];

@@ -21,7 +21,7 @@ function client(db = 0): Redis {
 }
 
 beforeAll(async () => {
-  redis = await startRedis({ appendOnly: true });
+  redis = await startRedis({ appendOnly: true, inContainer: true });
 });
 
 afterAll(async () => {

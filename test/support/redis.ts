@@ -1,4 +1,3 @@
-import { startContainerRedis } from './redis-container.ts';
 import { startLocalRedis } from './redis-process.ts';
 import { dockerAnswers } from './docker-engine.ts';
 import type { RedisOptions, RunningRedis } from './running-redis.ts';
@@ -6,12 +5,18 @@ import type { RedisOptions, RunningRedis } from './running-redis.ts';
 export type { RedisOptions, RunningRedis } from './running-redis.ts';
 
 /**
- * Starts Redis on a free port and resolves when it answers. It runs in a container if a Docker engine answers, else as
- * the machine's `redis-server`. `ARPEGGIO_TEST_REDIS=process` or `=container` forces one of the two.
+ * Starts Redis on a free port and resolves when it answers. A process starts faster than a container, and is reached
+ * without a proxy, so it is the default. `ARPEGGIO_TEST_REDIS=process` or `=container` forces one of the two.
  */
 export async function startRedis(options: RedisOptions = {}): Promise<RunningRedis> {
+  if (!(await isInContainer(options))) return startLocalRedis(options);
+  // Loading Testcontainers takes half a second, which most test files need not pay.
+  const { startContainerRedis } = await import('./redis-container.ts');
+  return startContainerRedis(options);
+}
+
+async function isInContainer({ server, inContainer = false }: RedisOptions): Promise<boolean> {
   const wanted = process.env['ARPEGGIO_TEST_REDIS'];
-  if (wanted === 'process' || options.server !== undefined) return startLocalRedis(options);
-  if (wanted === 'container' || (await dockerAnswers())) return startContainerRedis(options);
-  return startLocalRedis(options);
+  if (wanted === 'process' || server !== undefined) return false;
+  return wanted === 'container' || (inContainer && (await dockerAnswers()));
 }

@@ -9,7 +9,9 @@ export type RedisOptions = {
   readonly appendOnly?: boolean;
   /** Require this password from clients. Default: none. */
   readonly password?: string;
-  /** The server program, run as a process. Default: the machine's `redis-server`, or a container. */
+  /** Run it in a container, from the image that the chart names, if a Docker engine answers. Default: as a process. */
+  readonly inContainer?: boolean;
+  /** The server program, run as a process. Default: the machine's `redis-server`. */
   readonly server?: string;
 };
 
