@@ -1,36 +1,38 @@
 import { defineConfig } from 'vitest/config';
-
-const projects = ['unit', 'conformance', 'golden', 'scenarios', 'simulation', 'integration'] as const;
+import { SlowFirst } from './test/support/slow-first.ts';
 
 /** What is polled for comes at once or not at all, and a machine that has much to do may need a minute for it. */
 const expect = { poll: { timeout: 90_000 } };
 
+/** Node loads the sources itself, as it does outside tests, and keeps what it has compiled. */
+const experimental = { viteModuleRunner: false, nodeLoader: false };
+
+function suite(name: string, settings: object = {}) {
+  // How long a test may take says nothing of the product: a machine may be ten times as slow as this one.
+  const limits = { testTimeout: 180_000, hookTimeout: 300_000 };
+  return { test: { name, include: [`test/${name}/**/*.test.ts`], expect, experimental, ...limits, ...settings } };
+}
+
+/** Files of these suites leave nothing running, so they can share a process and load the sources once. */
+const inOneProcess = { isolate: false };
+
 export default defineConfig({
   test: {
+    experimental,
+    sequence: { sequencer: SlowFirst },
+    globalSetup: ['test/support/shared-clusters/lender.ts'],
     projects: [
-      ...projects.map((name) => ({
-        test: {
-          name,
-          include: [
-            `test/${name}/**/*.test.ts`,
-            ...(name === 'unit' ? ['test/architecture.test.ts', 'examples/**/*.test.ts'] : []),
-          ],
-          // How long a test may take says nothing of the product: a machine may be ten times as slow as this one.
-          testTimeout: name === 'unit' ? 60_000 : 180_000,
-          hookTimeout: 300_000,
-          expect,
-        },
-      })),
-      {
-        test: {
-          name: 'cluster',
-          include: ['test/cluster/**/*.test.ts'],
-          testTimeout: 900_000,
-          hookTimeout: 1_800_000,
-          fileParallelism: false,
-          expect,
-        },
-      },
+      suite('unit', {
+        include: ['test/unit/**/*.test.ts', 'test/architecture.test.ts', 'examples/**/*.test.ts'],
+        testTimeout: 60_000,
+        ...inOneProcess,
+      }),
+      suite('conformance'),
+      suite('golden', inOneProcess),
+      suite('scenarios', inOneProcess),
+      suite('simulation'),
+      suite('integration'),
+      suite('cluster', { testTimeout: 900_000, hookTimeout: 1_800_000, fileParallelism: false }),
     ],
   },
 });

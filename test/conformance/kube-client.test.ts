@@ -4,18 +4,18 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Resource } from '#io/kube/resource.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { openFaultyApi, type FaultyApi } from '../support/faulty-api.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const configMaps: Resource = { group: '', version: 'v1', plural: 'configmaps', kind: 'ConfigMap' };
 const unauthorized = { status: 401, body: '{"kind":"Status","code":401,"reason":"Unauthorized"}' };
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let api: FaultyApi;
 let client: KubeClient;
 
 beforeAll(async () => {
-  cluster = await startApiCluster({ nodes: [] });
+  cluster = await borrowCluster();
 });
 afterAll(() => cluster.stop());
 beforeEach(async () => {

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll } from 'vitest';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
-import { installChart } from '../support/chart.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { kubeApplySuite } from './kube-apply-suite.ts';
 import { kubeObjectsSuite } from './kube-objects-suite.ts';
 import { kubeRecordsSuite } from './kube-records-suite.ts';
@@ -9,10 +8,9 @@ import { kubeWatchSuite } from './kube-watch-suite.ts';
 import { openRealKube } from './real-kube-world.ts';
 import { reflectorSuite } from './reflector-suite.ts';
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 beforeAll(async () => {
-  cluster = await startApiCluster({ nodes: [] });
-  await installChart(cluster);
+  cluster = await borrowCluster();
 });
 afterAll(() => cluster.stop());
 

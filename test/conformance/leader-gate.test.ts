@@ -4,9 +4,9 @@ import type { Log } from '#core/base/log.ts';
 import { KubeClient, type KubeRequest } from '#io/kube/client.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { leaseTimes, runLeaderGate } from '#operator/control/leader-gate.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { openFaultyApi, type FaultyApi } from '../support/faulty-api.ts';
 import { HandClock, settle } from '../support/hand-clock.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const silent: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const unavailable = { status: 503, body: '{"kind":"Status","code":503,"reason":"ServiceUnavailable"}' };
@@ -14,12 +14,12 @@ const { durationSeconds, renewEveryMs, renewWithinMs, retryEveryMs } = leaseTime
 /** A contender looks so often at the latest. */
 const lookMs = retryEveryMs * 1.2;
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let time: ApiTime;
 const ends: (() => Promise<unknown>)[] = [];
 
 beforeAll(async () => {
-  cluster = await startApiCluster({ nodes: [] });
+  cluster = await borrowCluster();
 });
 afterAll(() => cluster.stop());
 beforeEach(() => {

@@ -4,9 +4,9 @@ import { KubeClient } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { Reflector } from '#io/kube/reflector.ts';
 import type { Resource } from '#io/kube/resource.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { openFaultyApi, type FaultyAnswer, type FaultyApi } from '../support/faulty-api.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 interface ConfigMap extends KubeObject {
   readonly data?: Readonly<Record<string, string>>;
@@ -15,7 +15,7 @@ interface ConfigMap extends KubeObject {
 const configMaps: Resource = { group: '', version: 'v1', plural: 'configmaps', kind: 'ConfigMap' };
 const silent: Log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let api: FaultyApi;
 let client: KubeClient;
 let namespace = '';
@@ -23,7 +23,7 @@ let count = 0;
 let reflector: Reflector<ConfigMap>;
 
 beforeAll(async () => {
-  cluster = await startApiCluster({ nodes: [] });
+  cluster = await borrowCluster();
 });
 afterAll(() => cluster.stop());
 

@@ -1,24 +1,24 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { installChart, type InstalledChart } from '../support/chart.ts';
+import type { InstalledChart } from '../support/chart.ts';
 import { objectPath } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
 import { callRedis } from '../support/redis-call.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let results: RunningRedis;
 let broker: RunningRedis;
 let chart: InstalledChart;
 let operator: RunningOperator;
 
 beforeAll(async () => {
-  [cluster, results, broker] = await Promise.all([startApiCluster(), startRedis(), startRedis()]);
-  chart = await installChart(cluster);
+  [cluster, results, broker] = await Promise.all([borrowCluster(), startRedis(), startRedis()]);
+  chart = cluster.chart;
   operator = await startTestOperator(chart, { environment: { ARPEGGIO_LOG_LEVEL: 'error' } });
 });
 afterAll(async () => {

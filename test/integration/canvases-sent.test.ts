@@ -3,27 +3,27 @@ import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { runPython, startCeleryWorker, type CeleryRelease, type CeleryWorker } from '../support/celery.ts';
-import { installChart, type InstalledChart } from '../support/chart.ts';
+import type { InstalledChart } from '../support/chart.ts';
 import { readObject, untilCondition } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const app = fileURLToPath(new URL('celery/flows.py', import.meta.url));
 
 const redis = redisOfFile(() => ({ appendOnly: true }));
 const rabbit = rabbitOfFile();
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let chart: InstalledChart;
 let operator: RunningOperator;
 
 beforeAll(async () => {
-  cluster = await startApiCluster();
-  chart = await installChart(cluster);
+  cluster = await borrowCluster();
+  chart = cluster.chart;
   operator = await startTestOperator(chart);
 });
 afterAll(async () => {

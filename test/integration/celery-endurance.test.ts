@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { endureCelery, type EnduranceOptions } from '../../tools/endurance/celery/endure-celery.ts';
+import { borrowCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const hastyWorker = new URL('./worker/hasty-worker.ts', import.meta.url).pathname;
 const deaths: EnduranceOptions = {
   ...{ tasks: 300, lengthMs: 12_000, faultEveryMs: 2_500, faults: 'Deaths', interruptions: 0, seed: 1 },
-  ...{ broker: 'redis', pods: { prefork: 1, threads: 1, node: 1 }, tell: () => undefined },
+  ...{ broker: 'redis', pods: { prefork: 1, threads: 1, node: 1 }, tell: () => undefined, openCluster: borrowCluster },
 };
 
 test('Celery and TypeScript pools lose no task of a Workflow while their workers are killed', async () => {

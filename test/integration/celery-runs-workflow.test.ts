@@ -2,15 +2,14 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { runPython, startCeleryWorker, type CeleryRelease, type CeleryWorker } from '../support/celery.ts';
-import { installChart } from '../support/chart.ts';
 import { objectPath } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const app = join(REPOSITORY, 'test', 'integration', 'celery', 'canvas.py');
 const releases: readonly CeleryRelease[] = ['5.7.0', '5.6.3', '5.2.7'];
@@ -23,13 +22,13 @@ interface Failed {
   readonly args: readonly unknown[];
 }
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let redis: RunningRedis;
 let operator: RunningOperator;
 
 beforeAll(async () => {
-  [cluster, redis] = await Promise.all([startApiCluster(), startRedis()]);
-  operator = await startTestOperator(await installChart(cluster));
+  [cluster, redis] = await Promise.all([borrowCluster(), startRedis()]);
+  operator = await startTestOperator(cluster.chart);
 });
 
 afterAll(async () => {

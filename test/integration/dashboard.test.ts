@@ -2,11 +2,10 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { tokenIn } from '../../tools/cluster/service-account.ts';
-import { installChart } from '../support/chart.ts';
 import { changesIn, startTestDashboard, type TestDashboard } from '../support/dashboard.ts';
 import { kubectlOf, type Kubectl } from '../support/kubectl.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 /** Who calls. The stranger may edit another namespace. */
 const callers = ['nobody', 'forger', 'stranger', 'viewer', 'editor'] as const;
@@ -18,7 +17,7 @@ const shop = `${ours}/namespaces/shop`;
 const data = '/k8s/apis/data.arpeggio.dev/v1alpha1/namespaces/shop';
 const core = '/k8s/api/v1/namespaces/shop';
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let dashboard: TestDashboard;
 let admin: Kubectl;
 const tokens: Partial<Record<CallerName, string>> = { forger: 'forged' };
@@ -29,8 +28,7 @@ async function create(namespace: string, kind: string, name: string, spec: objec
 }
 
 beforeAll(async () => {
-  cluster = await startApiCluster();
-  await installChart(cluster);
+  cluster = await borrowCluster();
   admin = kubectlOf(cluster);
   for (const namespace of ['shop', 'other']) {
     await admin(['create', 'namespace', namespace]);

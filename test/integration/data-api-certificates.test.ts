@@ -2,21 +2,19 @@ import { request } from 'node:https';
 import { connect } from 'node:tls';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { installChart } from '../support/chart.ts';
 import { startTestDataApi } from '../support/data-api.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 /** Two pods of the data API. The API server calls the second. */
 const addresses = ['127.7.1.3', '127.7.1.4'] as const;
 const group = '/apis/data.arpeggio.dev/v1alpha1';
 const registration = '/apis/apiregistration.k8s.io/v1/apiservices/v1alpha1.data.arpeggio.dev';
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 const pods: RunningDataApi[] = [];
 
 beforeAll(async () => {
-  cluster = await startApiCluster();
-  await installChart(cluster);
+  cluster = await borrowCluster();
   // Certificates are renewed after two thirds of their life.
   const settings = { certificateLifeMs: 45_000, lookEveryMs: 500 };
   for (const address of addresses) pods.push(await startTestDataApi(cluster, address, settings));

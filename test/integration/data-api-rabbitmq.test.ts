@@ -4,25 +4,23 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { amqpMessage } from '../support/amqp-messages.ts';
-import { installChart } from '../support/chart.ts';
 import { startTestDataApi } from '../support/data-api.ts';
 import { kubectlOf } from '../support/kubectl.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let dataApi: RunningDataApi;
 let transport: AmqpTransport;
 let client: Redis;
 let keys: BrokerKeys;
 
 beforeAll(async () => {
-  cluster = await startApiCluster();
-  await installChart(cluster);
+  cluster = await borrowCluster();
   dataApi = await startTestDataApi(cluster, '127.7.1.2');
   const shop = await openTestNamespace(cluster.api, 'shop', redis.url(), { broker: rabbit.url });
   await shop.create('TaskQueue', 'mail', {});

@@ -6,18 +6,18 @@ import { KubeClient } from '#io/kube/client.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import { removeUnreachable } from '#operator/unreachable-data-api.ts';
 import { KubeConfig } from '@kubernetes/client-node';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { certificateUser } from '../support/certificate-user.ts';
-import { installChart, type InstalledChart } from '../support/chart.ts';
+import type { InstalledChart } from '../support/chart.ts';
 import { startTestDataApi } from '../support/data-api.ts';
 import { kubectlOf, type Kubectl } from '../support/kubectl.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const redis = redisOfFile();
 const address = '127.7.1.1';
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let chart: InstalledChart;
 let dataApi: RunningDataApi;
 let shop: TestNamespace;
@@ -27,8 +27,8 @@ let alice: Kubectl;
 let bob: Kubectl;
 
 beforeAll(async () => {
-  cluster = await startApiCluster();
-  chart = await installChart(cluster);
+  cluster = await borrowCluster();
+  chart = cluster.chart;
   dataApi = await startTestDataApi(cluster, address);
   shop = await openTestNamespace(cluster.api, 'shop', redis.url());
   await Promise.all([shop.create('TaskQueue', 'mail', {}), shop.create('TaskQueue', 'video', { queueName: 'v' })]);

@@ -1,17 +1,17 @@
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { installChart, type InstalledChart } from '../support/chart.ts';
+import type { InstalledChart } from '../support/chart.ts';
 import { objectPath, readObject } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 const members = 1_000;
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let server: RunningRedis;
 let chart: InstalledChart;
 let operator: RunningOperator;
@@ -19,8 +19,8 @@ let redis: Redis;
 let namespace: TestNamespace;
 
 beforeAll(async () => {
-  [cluster, server] = await Promise.all([startApiCluster(), startRedis()]);
-  chart = await installChart(cluster);
+  [cluster, server] = await Promise.all([borrowCluster(), startRedis()]);
+  chart = cluster.chart;
   operator = await startTestOperator(chart);
   redis = new Redis(server.url);
   namespace = await openTestNamespace(cluster.api, 'held', server.url);

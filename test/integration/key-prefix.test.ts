@@ -2,13 +2,12 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { installChart } from '../support/chart.ts';
 import { untilCondition } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** Two namespaces on one database of one server, told apart by nothing but their prefixes. */
@@ -16,15 +15,15 @@ import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 const prefixes = { keyPrefix: 'team-a:', resultKeyPrefix: 'team-a-results:' };
 const tasks = join(REPOSITORY, 'test', 'integration', 'tasks');
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let redis: RunningRedis;
 let operator: RunningOperator;
 let worker: WorkerProcess;
 let space: TestNamespace;
 
 beforeAll(async () => {
-  [cluster, redis] = await Promise.all([startApiCluster(), startRedis()]);
-  operator = await startTestOperator(await installChart(cluster));
+  [cluster, redis] = await Promise.all([borrowCluster(), startRedis()]);
+  operator = await startTestOperator(cluster.chart);
   space = await openTestNamespace(cluster.api, 'team-a', redis.url);
   const secret = { stringData: prefixes };
   await cluster.api.call('PATCH', '/api/v1/namespaces/team-a/secrets/arpeggio', secret, 'application/merge-patch+json');

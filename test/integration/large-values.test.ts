@@ -4,20 +4,20 @@ import { parseValueAddress } from '#core/resources/value-address.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { installChart, type InstalledChart } from '../support/chart.ts';
+import type { InstalledChart } from '../support/chart.ts';
 import { objectPath, untilCondition } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const MIB = 1024 ** 2;
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let redis: RunningRedis;
 let objects: ObjectStore;
 let chart: InstalledChart;
@@ -26,8 +26,8 @@ let worker: WorkerProcess;
 let space: TestNamespace;
 
 beforeAll(async () => {
-  [cluster, redis, objects] = await Promise.all([startApiCluster(), startRedis(), startObjectStore()]);
-  chart = await installChart(cluster);
+  [cluster, redis, objects] = await Promise.all([borrowCluster(), startRedis(), startObjectStore()]);
+  chart = cluster.chart;
   operator = await startTestOperator(chart);
   space = await openTestNamespace(cluster.api, 'values', redis.url, objects.keys);
   await space.create('TaskQueue', 'default', { largeValues: { above: '64Ki' } });

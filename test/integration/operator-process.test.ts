@@ -4,22 +4,22 @@ import { createInterface } from 'node:readline';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { startBoundProcess } from '../support/bound-process.ts';
-import { installChart, operatorName, operatorNamespace, type InstalledChart } from '../support/chart.ts';
+import { operatorName, operatorNamespace, type InstalledChart } from '../support/chart.ts';
 import { freePort } from '../../tools/cluster/free-port.ts';
 import { outsideEnvironment } from '../support/operator.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let chart: InstalledChart;
 const children: ChildProcess[] = [];
 const ended = new Map<ChildProcess, Promise<unknown[]>>();
 
 beforeAll(async () => {
-  cluster = await startApiCluster({ nodes: [] });
-  chart = await installChart(cluster);
+  cluster = await borrowCluster();
+  chart = cluster.chart;
 });
 afterAll(() => cluster.stop());
 afterEach(() => {

@@ -4,25 +4,24 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { installChart } from '../support/chart.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const example = join(REPOSITORY, 'examples', 'sum-of-squares');
 const redis = redisOfFile();
 const rabbit = rabbitOfFile();
 const workers: WorkerProcess[] = [];
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let operator: RunningOperator;
 
 beforeAll(async () => {
-  cluster = await startApiCluster();
-  operator = await startTestOperator(await installChart(cluster));
+  cluster = await borrowCluster();
+  operator = await startTestOperator(cluster.chart);
 });
 
 afterAll(async () => {

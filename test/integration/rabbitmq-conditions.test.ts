@@ -5,15 +5,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Condition } from '#core/resources/condition.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { amqpMessage } from '../support/amqp-messages.ts';
-import { installChart } from '../support/chart.ts';
 import { readObject, untilCondition } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { startRabbit, type RunningRabbit } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker } from '../support/worker-process.ts';
 
 /** What a TaskQueue says about its RabbitMQ, and that it says so no longer once the fault is mended. */
@@ -22,7 +21,7 @@ const tasks = join(REPOSITORY, 'test', 'integration', 'tasks');
 const within = { timeout: 90_000 };
 const redis = redisOfFile();
 let rabbit: RunningRabbit;
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let operator: RunningOperator;
 let count = 0;
 let space: TestNamespace;
@@ -30,8 +29,8 @@ let gates: string;
 
 beforeAll(async () => {
   gates = mkdtempSync(join(tmpdir(), 'arpeggio-gates-'));
-  [cluster, rabbit] = await Promise.all([startApiCluster(), startRabbit()]);
-  operator = await startTestOperator(await installChart(cluster));
+  [cluster, rabbit] = await Promise.all([borrowCluster(), startRabbit()]);
+  operator = await startTestOperator(cluster.chart);
 });
 afterAll(async () => {
   await operator.stop();

@@ -5,16 +5,15 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { booksPrefix } from '#core/resources/amqp-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { startCeleryWorker } from '../support/celery.ts';
-import { installChart } from '../support/chart.ts';
 import { objectPath } from '../support/conditions.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const app = join(REPOSITORY, 'test', 'integration', 'celery', 'recording.py');
@@ -23,15 +22,15 @@ const within = { timeout: 60_000 };
 const redis = redisOfFile();
 const rabbit = rabbitOfFile();
 const ends: (() => Promise<unknown>)[] = [];
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let space: TestNamespace;
 let transport: AmqpTransport;
 let gates: string;
 
 beforeAll(async () => {
   gates = mkdtempSync(join(tmpdir(), 'arpeggio-gates-'));
-  cluster = await startApiCluster();
-  const operator: RunningOperator = await startTestOperator(await installChart(cluster));
+  cluster = await borrowCluster();
+  const operator: RunningOperator = await startTestOperator(cluster.chart);
   transport = openAmqp({ address: rabbit.address, name: 'test' });
   ends.push(
     () => cluster.stop(),

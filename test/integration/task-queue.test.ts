@@ -3,15 +3,14 @@ import type { AddressInfo } from 'node:net';
 import { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { installChart } from '../support/chart.ts';
 import { objectPath, readObject, untilCondition } from '../support/conditions.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let server: RunningRedis;
 let guarded: RunningRedis;
 let operator: RunningOperator;
@@ -21,11 +20,11 @@ let url = '';
 
 beforeAll(async () => {
   [cluster, server, guarded] = await Promise.all([
-    startApiCluster(),
+    borrowCluster(),
     startRedis(),
     startRedis({ password: 'open-sesame' }),
   ]);
-  operator = await startTestOperator(await installChart(cluster));
+  operator = await startTestOperator(cluster.chart);
 });
 afterAll(async () => {
   await operator.stop();

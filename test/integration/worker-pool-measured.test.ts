@@ -5,19 +5,18 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { installChart } from '../support/chart.ts';
 import { readObject } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** What the operator measures of pools in which real workers run. Their pods are simulated. */
 
 const tasks = new URL('./worker/tasks.ts', import.meta.url).pathname;
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let server: RunningRedis;
 let operator: RunningOperator;
 let namespace: TestNamespace;
@@ -26,9 +25,9 @@ let sent = 0;
 const workers: WorkerProcess[] = [];
 
 beforeAll(async () => {
-  [cluster, server] = await Promise.all([startApiCluster(), startRedis()]);
+  [cluster, server] = await Promise.all([borrowCluster(), startRedis()]);
   redis = new Redis(server.url);
-  operator = await startTestOperator(await installChart(cluster));
+  operator = await startTestOperator(cluster.chart);
   namespace = await openTestNamespace(cluster.api, 'measured', server.url);
 });
 afterAll(async () => {

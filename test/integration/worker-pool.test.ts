@@ -1,16 +1,15 @@
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { installChart } from '../support/chart.ts';
 import { objectPath, readObject, untilCondition } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
 import { reportForPods } from '../support/reporting-pods.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let server: RunningRedis;
 let operator: RunningOperator;
 let redis: Redis;
@@ -20,8 +19,8 @@ let count = 0;
 const noWorker = 'registry.example/shop:1';
 
 beforeAll(async () => {
-  [cluster, server] = await Promise.all([startApiCluster(), startRedis()]);
-  operator = await startTestOperator(await installChart(cluster));
+  [cluster, server] = await Promise.all([borrowCluster(), startRedis()]);
+  operator = await startTestOperator(cluster.chart);
 });
 afterAll(async () => {
   await operator.stop();

@@ -2,20 +2,19 @@ import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { startCeleryWorker, type CeleryWorker } from '../support/celery.ts';
-import { installChart } from '../support/chart.ts';
 import { objectPath } from '../support/conditions.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const folder = join(REPOSITORY, 'test', 'integration', 'worker');
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let redis: RunningRedis;
 let operator: RunningOperator;
 let worker: WorkerProcess;
@@ -24,8 +23,8 @@ let space: TestNamespace;
 let client: Redis;
 
 beforeAll(async () => {
-  [cluster, redis] = await Promise.all([startApiCluster(), startRedis()]);
-  operator = await startTestOperator(await installChart(cluster));
+  [cluster, redis] = await Promise.all([borrowCluster(), startRedis()]);
+  operator = await startTestOperator(cluster.chart);
   space = await openTestNamespace(cluster.api, 'limits', redis.url);
   for (const queue of ['default', 'python']) await space.create('TaskQueue', queue, {});
   await space.create('WorkerPool', 'workers', { queues: ['default'], image: 'none', replicas: 0 });

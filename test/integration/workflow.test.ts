@@ -8,7 +8,6 @@ import { KubeClient } from '#io/kube/client.ts';
 import { Reflector } from '#io/kube/reflector.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { installChart, type InstalledChart } from '../support/chart.ts';
@@ -16,11 +15,12 @@ import { objectPath, readObject, untilCondition } from '../support/conditions.ts
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const tasks = join(REPOSITORY, 'test', 'integration', 'tasks');
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let redis: RunningRedis;
 let chart: InstalledChart;
 let operator: RunningOperator;
@@ -28,7 +28,7 @@ let worker: WorkerProcess;
 let space: TestNamespace;
 
 beforeAll(async () => {
-  [cluster, redis] = await Promise.all([startApiCluster(), startRedis({ appendOnly: true })]);
+  [cluster, redis] = await Promise.all([borrowCluster(), startRedis({ appendOnly: true, inContainer: true })]);
   chart = await installChart(cluster, ['payloads.maxResultBytes=65536']);
   operator = await startTestOperator(chart);
   space = await openTestNamespace(cluster.api, 'workflows', redis.url);

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
-import type { ApiCluster } from '../../tools/cluster/api-level.ts';
+import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 
@@ -32,6 +32,20 @@ export type InstalledChart = {
   /** The environment variables that have fixed values in the chart's Deployment. */
   readonly operatorEnvironment: Readonly<Record<string, string>>;
 };
+
+/** A cluster in which the chart is installed with its default values. */
+export type ClusterWithChart = ApiCluster & { readonly chart: InstalledChart };
+
+/** Starts a new one. A test calls `borrowCluster` instead. */
+export async function startClusterWithChart(): Promise<ClusterWithChart> {
+  const cluster = await startApiCluster();
+  try {
+    return { ...cluster, chart: await installChart(cluster) };
+  } catch (error) {
+    await cluster.stop();
+    throw error;
+  }
+}
 
 /** Applies the Helm chart without the operator's Deployment, and waits until the API server serves its resources. */
 export async function installChart(cluster: ApiCluster, values: readonly string[] = []): Promise<InstalledChart> {

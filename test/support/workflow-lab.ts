@@ -2,13 +2,13 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { installChart, type InstalledChart } from './chart.ts';
+import type { InstalledChart } from './chart.ts';
 import { objectPath, readObject } from './conditions.ts';
 import { openTestNamespace, type TestNamespace } from './namespace.ts';
 import { startRedis, type RunningRedis } from './redis.ts';
+import { borrowCluster, type BorrowedCluster } from './shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerOptions, type WorkerProcess } from './worker-process.ts';
 
 const tasks = join(REPOSITORY, 'test', 'integration', 'tasks');
@@ -29,7 +29,7 @@ export interface WorkflowLab extends LabOnRedis {
  * (`test/integration/tasks/gate-tasks.ts`).
  */
 export interface LabOnRedis {
-  readonly cluster: ApiCluster;
+  readonly cluster: BorrowedCluster;
   readonly chart: InstalledChart;
   readonly space: TestNamespace;
   readonly worker: WorkerProcess;
@@ -79,8 +79,8 @@ export interface RedisOfLab {
 /** The same on a Redis that the test started. */
 export async function openLabOnRedis(name: string, redis: RedisOfLab, main?: string): Promise<LabOnRedis> {
   const gates = mkdtempSync(join(tmpdir(), 'arpeggio-gates-'));
-  const cluster = await startApiCluster();
-  const chart = await installChart(cluster);
+  const cluster = await borrowCluster();
+  const { chart } = cluster;
   const { url, masterName } = redis;
   const space = await openTestNamespace(cluster.api, name, url, masterName === undefined ? {} : { masterName });
   for (const queue of ['default', 'nobody']) {

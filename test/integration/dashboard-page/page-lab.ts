@@ -9,9 +9,7 @@ import { addPastRun } from '#io/history/redis/redis-history.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import { bundlePage } from '../../../scripts/page-bundle.ts';
-import { startApiCluster, type ApiCluster } from '../../../tools/cluster/api-level.ts';
 import { tokenIn } from '../../../tools/cluster/service-account.ts';
-import { installChart } from '../../support/chart.ts';
 import { openDashboardPage, startBrowser } from '../../support/dashboard-page.ts';
 import { startTestDashboard, type TestDashboard } from '../../support/dashboard.ts';
 import { startTestDataApi } from '../../support/data-api.ts';
@@ -20,6 +18,7 @@ import { openTestNamespace, type TestNamespace } from '../../support/namespace.t
 import { startTestOperator } from '../../support/operator.ts';
 import { startRedis, type RunningRedis } from '../../support/redis.ts';
 import { redisClient } from '../../support/run-stores.ts';
+import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
 
 /** People with the roles that every cluster has. Queues and pools belong to the administrator of a namespace. */
@@ -46,8 +45,8 @@ export interface PageLab {
 }
 
 export async function startPageLab(): Promise<PageLab> {
-  const [cluster, redis] = await Promise.all([startApiCluster(), startRedis()]);
-  const operator = await startTestOperator(await installChart(cluster));
+  const [cluster, redis] = await Promise.all([borrowCluster(), startRedis()]);
+  const operator = await startTestOperator(cluster.chart);
   const dataApi = await startTestDataApi(cluster, '127.7.1.9');
   const space = await openTestNamespace(cluster.api, 'shop', redis.url);
   const admin = kubectlOf(cluster);
@@ -107,7 +106,7 @@ async function remember(url: string, admin: Kubectl, runs: readonly Remembered[]
 }
 
 /** Returns the token of somebody with this role. */
-async function personOf(cluster: ApiCluster, admin: Kubectl, role: 'admin' | 'edit' | 'view'): Promise<string> {
+async function personOf(cluster: BorrowedCluster, admin: Kubectl, role: 'admin' | 'edit' | 'view'): Promise<string> {
   await admin(['-n', 'shop', 'create', 'serviceaccount', role]);
   await admin(['-n', 'shop', 'create', 'rolebinding', role, `--clusterrole=${role}`, `--serviceaccount=shop:${role}`]);
   return tokenIn(await cluster.asServiceAccount('shop', role));
@@ -119,7 +118,7 @@ interface Parts {
   readonly worker: WorkerProcess;
   readonly dataApi: RunningDataApi;
   readonly operator: RunningOperator;
-  readonly cluster: ApiCluster;
+  readonly cluster: BorrowedCluster;
   readonly redis: RunningRedis;
 }
 

@@ -1,13 +1,20 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, promises, rmSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { VolumeValueStore } from '#io/values/volume/volume-value-store.ts';
 
-vi.mock('node:fs/promises', async (load) => ({
-  ...(await load<object>()),
-  chmod: () => Promise.reject(Object.assign(new Error('EPERM: operation not permitted'), { code: 'EPERM' })),
-}));
+// A file system that refuses this cannot be had without mounting one.
+beforeAll(() => {
+  const refusal = Object.assign(new Error('EPERM: operation not permitted'), { code: 'EPERM' });
+  vi.spyOn(promises, 'chmod').mockRejectedValue(refusal);
+  syncBuiltinESMExports();
+});
+afterAll(() => {
+  vi.restoreAllMocks();
+  syncBuiltinESMExports();
+});
 
 const mountPath = mkdtempSync(join(tmpdir(), 'arpeggio-share-'));
 afterAll(() => rmSync(mountPath, { recursive: true, force: true }));
@@ -18,4 +25,5 @@ test('a share on which nobody may change rights takes the first value at once', 
   const place = { run: 'run-1', digest: 'a'.repeat(64) };
   await store.put(place, Buffer.from('[1]'));
   expect((await store.get(place))?.toString()).toBe('[1]');
+  expect(promises.chmod).toHaveBeenCalled();
 });

@@ -5,14 +5,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { isOver } from '../../../scripts/demo/observation.ts';
 import { Chance } from '../../simulation/kernel/chance.ts';
-import type { BrokerName, ServerName } from './broker.ts';
+import type { ServerName } from './broker.ts';
 import { canvasesOf, resultOf, specOf, type Canvas } from './canvases.ts';
 import { causeFault, type FaultKinds } from './faults.ts';
 import { readCalls } from './journal.ts';
 import { judgeCalls, type JudgedCalls, type Span } from './judge-calls.ts';
-import { openPlace, type Place, type PoolSizes } from './place.ts';
+import { openPlace, type Place, type PlaceOptions, type PoolSizes } from './place.ts';
 
-export interface EnduranceOptions {
+export interface EnduranceOptions extends PlaceOptions {
   readonly tasks: number;
   /** Over how long the tasks are sent, and faults happen. */
   readonly lengthMs: number;
@@ -24,12 +24,8 @@ export interface EnduranceOptions {
   readonly interruptions: number;
   /** Default: the broker. */
   readonly interrupted?: ServerName;
-  readonly broker: BrokerName;
   /** Default: half of the tasks belong to Workflows, which send lost ones again. */
   readonly sender?: 'Client';
-  /** The program of the TypeScript pool. Default: Arpeggio's worker from the sources. */
-  readonly worker?: string;
-  readonly pods: PoolSizes;
   readonly seed: number;
   /** A folder for all that was seen, and for the output of every process: there the cause of a fault is found. */
   readonly evidence?: string | undefined;

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startBoundProcess, type BoundProcess } from '../../../test/support/bound-process.ts';
 import { celeryPython } from '../../../test/support/celery.ts';
-import { installChart } from '../../../test/support/chart.ts';
+import { startClusterWithChart, type ClusterWithChart } from '../../../test/support/chart.ts';
 import { openTestNamespace, type TestNamespace } from '../../../test/support/namespace.ts';
-import { startApiCluster, type ApiCluster } from '../../cluster/api-level.ts';
+import type { ApiCluster } from '../../cluster/api-level.ts';
 import { REPOSITORY } from '../../cluster/folders.ts';
 import { brokers, type BrokerName, type EnduredBroker } from './broker.ts';
 import { OperatorRunner } from './operator-runner.ts';
@@ -42,13 +42,15 @@ export interface PlaceOptions {
   readonly evidence?: string | undefined;
   /** The program of the TypeScript pool. Default: Arpeggio's worker from the sources. */
   readonly worker?: string | undefined;
+  /** Where the cluster comes from. Default: a new one is started. */
+  readonly openCluster?: () => Promise<ClusterWithChart>;
 }
 
-export async function openPlace({ broker: brokerName, pods, evidence, worker }: PlaceOptions): Promise<Place> {
+export async function openPlace(options: PlaceOptions): Promise<Place> {
+  const { broker: brokerName, pods, evidence, worker, openCluster = startClusterWithChart } = options;
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-endurance-'));
   const [python, older] = await Promise.all([celeryPython({}), celeryPython({ release: '5.4.0' })]);
-  const [cluster, broker] = await Promise.all([startApiCluster(), brokers[brokerName]()]);
-  const chart = await installChart(cluster);
+  const [cluster, broker] = await Promise.all([openCluster(), brokers[brokerName]()]);
   const { secret } = broker;
   const namespace = await openTestNamespace(cluster.api, NAMESPACE, secret.results, { ...secret });
   await createPools(namespace, pods, { python, older });
@@ -64,7 +66,7 @@ export async function openPlace({ broker: brokerName, pods, evidence, worker }: 
     ...{ api: cluster.api, namespace: NAMESPACE, secret, workdir: tasksFolder, env, logs: evidence },
     ...{ connectionFolder: join(folder, 'connection'), worker },
   });
-  const operator = new OperatorRunner(chart, evidence);
+  const operator = new OperatorRunner(cluster.chart, evidence);
   return {
     ...{ cluster, namespace, broker, runner, operator },
     journal: () => readFileSync(journalPath, 'utf8'),

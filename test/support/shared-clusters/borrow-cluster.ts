@@ -1,0 +1,48 @@
+import { once } from 'node:events';
+import { mkdtempSync, symlinkSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { connect } from 'node:net';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { openKubeApi } from '../../../tools/cluster/kube-api.ts';
+import { serviceAccountKubeconfig } from '../../../tools/cluster/service-account.ts';
+import type { ClusterWithChart } from '../chart.ts';
+
+/** The variable that holds the path of the lender's socket. */
+export const LENDER = 'ARPEGGIO_TEST_CLUSTER_LENDER';
+
+/** `stop` gives it back. */
+export type BorrowedCluster = ClusterWithChart;
+
+/** The lender's answer, as one line of JSON. */
+export type Loan = Omit<BorrowedCluster, 'api' | 'asServiceAccount' | 'stop'> | { readonly error: string };
+
+/**
+ * A cluster that is this caller's alone until `stop`, and has nothing in it but its nodes and the chart. To start an API
+ * server and install the chart takes ten seconds of a core, so test files use the same few one after the other. A test of
+ * installing needs `startApiCluster` instead.
+ */
+export async function borrowCluster(): Promise<BorrowedCluster> {
+  const path = process.env[LENDER];
+  if (path === undefined) throw new Error('only tests can borrow a cluster; a program calls startClusterWithChart');
+  const socket = connect(path);
+  const [line] = (await once(createInterface(socket), 'line')) as [string];
+  socket.unref();
+  const loan = JSON.parse(line) as Loan;
+  if ('error' in loan) throw new Error(`no cluster could be started: ${loan.error}`);
+  // The files that a test writes must not reach the next one.
+  const folder = mkdtempSync(join(loan.folder, 'borrower-'));
+  const pki = join(folder, 'pki');
+  symlinkSync(join(loan.folder, 'pki'), pki);
+  const api = openKubeApi(loan.kubeconfigPath);
+  const controlPlane = { ...loan, folder, pki, api, server: api.server, adminKubeconfig: loan.kubeconfigPath };
+  return {
+    ...{ ...loan, folder, api },
+    asServiceAccount: (namespace, name) => serviceAccountKubeconfig(controlPlane, namespace, name),
+    stop: async () => {
+      api.close();
+      await rm(folder, { recursive: true, force: true });
+      socket.destroy();
+    },
+  };
+}

@@ -1,0 +1,77 @@
+import { errorText } from '#core/base/error-text.ts';
+import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
+import { objectsAtRest, restoreObjects, type StoredObjects } from './stored-objects.ts';
+
+/** A cluster that nobody uses costs a thirtieth of a core. After this time that is a fair part of a new one's price. */
+const KEPT_MS = 90_000;
+
+export interface StockedCluster {
+  readonly cluster: ClusterWithChart;
+  readonly whenNew: StoredObjects;
+}
+
+interface Returned {
+  /** Undefined if the cluster could not be made as new, and was stopped. */
+  readonly asNew: Promise<StockedCluster | undefined>;
+  readonly expiry: NodeJS.Timeout;
+}
+
+/** Clusters with the chart. Each has one user at a time, and is made as new for the next. */
+export class ClusterStock {
+  readonly #returned: Returned[] = [];
+  readonly #running = new Set<ClusterWithChart>();
+
+  async take(): Promise<StockedCluster> {
+    // The latest first, so that those expire of which there are too many.
+    for (let next = this.#returned.pop(); next !== undefined; next = this.#returned.pop()) {
+      clearTimeout(next.expiry);
+      const stocked = await next.asNew;
+      if (stocked !== undefined) return stocked;
+    }
+    return this.#start();
+  }
+
+  giveBack(stocked: StockedCluster): void {
+    const expire = (): void => {
+      this.#returned.splice(this.#returned.indexOf(returned), 1);
+      void this.#stop(stocked.cluster);
+    };
+    const returned: Returned = { asNew: this.#renew(stocked), expiry: setTimeout(expire, KEPT_MS).unref() };
+    this.#returned.push(returned);
+  }
+
+  async close(): Promise<void> {
+    const returned = this.#returned.splice(0);
+    for (const { expiry } of returned) clearTimeout(expiry);
+    await Promise.all(returned.map(({ asNew }) => asNew));
+    await Promise.all([...this.#running].map((cluster) => this.#stop(cluster)));
+  }
+
+  async #start(): Promise<StockedCluster> {
+    const cluster = await startClusterWithChart();
+    this.#running.add(cluster);
+    try {
+      return { cluster, whenNew: await objectsAtRest(cluster.storeUrl) };
+    } catch (error) {
+      await this.#stop(cluster);
+      throw error;
+    }
+  }
+
+  async #renew(stocked: StockedCluster): Promise<StockedCluster | undefined> {
+    try {
+      await restoreObjects(stocked.cluster.storeUrl, stocked.whenNew);
+      await stocked.cluster.api.expect('GET', '/readyz');
+      return stocked;
+    } catch (error) {
+      console.warn(`a cluster is not used again: ${errorText(error)}`);
+      await this.#stop(stocked.cluster);
+      return undefined;
+    }
+  }
+
+  async #stop(cluster: ClusterWithChart): Promise<void> {
+    this.#running.delete(cluster);
+    await cluster.stop();
+  }
+}
