@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 
 /** The folder that holds package.json. */
@@ -16,7 +17,7 @@ export type Outcome = {
   readonly name: string;
   readonly code: number;
   readonly durationMs: number;
-  /** Its output, both streams in order; empty when the command wrote directly to our own streams. */
+  /** Its output, both streams in order; empty when it was shown while the command ran. */
   readonly output: string;
 };
 
@@ -33,7 +34,16 @@ export function runAloud(command: Command): Promise<Outcome> {
   return run(command, 'inherit');
 }
 
-function run({ name, argv, env }: Command, output: 'pipe' | 'inherit'): Promise<Outcome> {
+/** Shows a command's output in whole lines while it runs, so that it can share the screen with another. */
+export function runByLines(command: Command): Promise<Outcome> {
+  return run(command, 'pipe', (line) => console.log(line));
+}
+
+function run(
+  { name, argv, env }: Command,
+  output: 'pipe' | 'inherit',
+  show?: (line: string) => void,
+): Promise<Outcome> {
   const [program, ...args] = argv;
   const started = performance.now();
   const child = spawn(program === 'node' ? process.execPath : program, args, {
@@ -44,8 +54,10 @@ function run({ name, argv, env }: Command, output: 'pipe' | 'inherit'): Promise<
   const end = (): void => void child.kill('SIGTERM');
   process.once('exit', end);
   const chunks: Buffer[] = [];
-  child.stdout?.on('data', (chunk: Buffer) => chunks.push(chunk));
-  child.stderr?.on('data', (chunk: Buffer) => chunks.push(chunk));
+  for (const input of [child.stdout, child.stderr].filter((stream) => stream !== null)) {
+    if (show === undefined) input.on('data', (chunk: Buffer) => chunks.push(chunk));
+    else createInterface(input).on('line', show);
+  }
   return new Promise((resolve) => {
     const finish = (code: number, extra = ''): void => {
       const durationMs = Math.round(performance.now() - started);

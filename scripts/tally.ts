@@ -8,8 +8,10 @@ export type VitestReport = {
   readonly numPendingTests: number;
   readonly numTodoTests: number;
   readonly testResults: readonly {
+    /** The path of the file. */
+    readonly name: string;
     readonly status: string;
-    readonly assertionResults: readonly { readonly status: string }[];
+    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
   }[];
 };
 
@@ -19,16 +21,25 @@ export type VitestReport = {
  */
 export function tallyOf(report: VitestReport | undefined, exitCode: number): Tally {
   if (report === undefined) return { passed: 0, failed: 1, skipped: 0 };
-  const brokenFiles = report.testResults.filter(
-    ({ status, assertionResults }) =>
-      status === 'failed' && !assertionResults.some((assertion) => assertion.status === 'failed'),
-  ).length;
-  const failed = report.numFailedTests + brokenFiles;
+  const failed = report.numFailedTests + report.testResults.filter(isBroken).length;
   return {
     passed: report.numPassedTests,
     failed: failed === 0 && exitCode !== 0 ? 1 : failed,
     skipped: report.numPendingTests + report.numTodoTests,
   };
+}
+
+/** Each failed test, and each file that failed without one. */
+export function failuresOf(report: VitestReport | undefined): { readonly file: string; readonly test: string }[] {
+  return (report?.testResults ?? []).flatMap((result) => {
+    if (isBroken(result)) return [{ file: result.name, test: 'it did not load, or a hook failed' }];
+    const failed = result.assertionResults.filter(({ status }) => status === 'failed');
+    return failed.map(({ fullName }) => ({ file: result.name, test: fullName }));
+  });
+}
+
+function isBroken({ status, assertionResults }: VitestReport['testResults'][number]): boolean {
+  return status === 'failed' && !assertionResults.some((assertion) => assertion.status === 'failed');
 }
 
 /** The sum of these tallies. */

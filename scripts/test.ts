@@ -1,7 +1,8 @@
 import { durationText, endOnSignals } from './command.ts';
 import { installPrerequisites } from './prerequisites.ts';
 import { makeProvisions } from './provisions.ts';
-import { hasTests, runSuite, SUITES, type SuiteName, type SuiteResult } from './suites.ts';
+import { runBatch, type BatchResult } from './run-batch.ts';
+import { lanesOf, SUITES, type Lane, type SuiteName } from './suites.ts';
 import { sumOf } from './tally.ts';
 
 function chosenSuites(words: readonly string[]): readonly SuiteName[] {
@@ -13,30 +14,35 @@ function chosenSuites(words: readonly string[]): readonly SuiteName[] {
   return words.length === 0 ? SUITES : SUITES.filter((name) => words.includes(name));
 }
 
-function show({ name, passed, failed, skipped, durationMs }: SuiteResult): string {
+function show({ name, passed, failed, skipped, durationMs, failures }: BatchResult): string {
   const mark = failed === 0 ? 'ok  ' : 'FAIL';
   const counts = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
-  return `  ${mark} ${name.padEnd(12)} ${durationText(durationMs).padStart(12)}   ${counts}`;
+  const line = `  ${mark} ${name.padEnd(24)} ${durationText(durationMs).padStart(12)}   ${counts}`;
+  return [line, ...failures.map((failure) => `         ${failure}`)].join('\n');
+}
+
+async function runLane(lane: Lane, isAlone: boolean): Promise<BatchResult[]> {
+  const results: BatchResult[] = [];
+  for (const batch of lane) {
+    console.log(`\n══ ${batch.suites.join(', ')} ══`);
+    const result = await runBatch(batch, isAlone);
+    results.push(result);
+    console.log(show(result));
+  }
+  return results;
 }
 
 endOnSignals();
 const started = performance.now();
-const chosen = chosenSuites(process.argv.slice(2));
-const empty = chosen.filter((name) => !hasTests(name));
-const suites = chosen.filter((name) => hasTests(name));
-console.log(`testing ${suites.join(', ')}${empty.length === 0 ? '' : ` (no tests yet: ${empty.join(', ')})`}`);
+const suites = chosenSuites(process.argv.slice(2));
+console.log(`testing ${suites.join(', ')}`);
 
 const missing = await installPrerequisites(suites);
 for (const sentence of missing) console.error(`FAIL ${sentence}`);
 await makeProvisions(suites);
 
-const results: SuiteResult[] = [];
-for (const [index, name] of suites.entries()) {
-  console.log(`\n══ ${name} (${index + 1} of ${suites.length}) ══`);
-  const result = await runSuite(name);
-  results.push(result);
-  console.log(show(result));
-}
+const lanes = lanesOf(suites);
+const results = (await Promise.all(lanes.map((lane) => runLane(lane, lanes.length === 1)))).flat();
 
 const sum = sumOf([...results, { passed: 0, failed: missing.length, skipped: 0 }]);
 console.log(`\nin ${durationText(performance.now() - started)}${sum.skipped === 0 ? '' : `, ${sum.skipped} skipped`}`);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { sumOf, tallyOf, type VitestReport } from '../../../scripts/tally.ts';
+import { failuresOf, sumOf, tallyOf, type VitestReport } from '../../../scripts/tally.ts';
 
 function report(statuses: string[], files: VitestReport['testResults'] = []): VitestReport {
   const count = (status: string): number => statuses.filter((one) => one === status).length;
@@ -11,9 +11,9 @@ function report(statuses: string[], files: VitestReport['testResults'] = []): Vi
     testResults: files,
   };
 }
-const failedTest = { status: 'failed', assertionResults: [{ status: 'failed' }] };
-const brokenFile = { status: 'failed', assertionResults: [] };
-const failedHook = { status: 'failed', assertionResults: [{ status: 'passed' }] };
+const failedTest = { name: 'a.test.ts', status: 'failed', assertionResults: [{ fullName: 'adds', status: 'failed' }] };
+const brokenFile = { name: 'b.test.ts', status: 'failed', assertionResults: [] };
+const failedHook = { name: 'c.test.ts', status: 'failed', assertionResults: [{ fullName: 'adds', status: 'passed' }] };
 
 describe('the tally of a suite', () => {
   test.each([
@@ -27,6 +27,14 @@ describe('the tally of a suite', () => {
   ])('$why', ({ report: seen, code, want }) => {
     const { passed, failed, skipped } = tallyOf(seen, code);
     expect([passed, failed, skipped]).toEqual(want);
+  });
+
+  test('names what failed', () => {
+    const passed = { ...failedHook, status: 'passed' };
+    expect(failuresOf(report([], [failedTest, passed, failedHook]))).toEqual([
+      { file: 'a.test.ts', test: 'adds' },
+      { file: 'c.test.ts', test: 'it did not load, or a hook failed' },
+    ]);
   });
 
   test('sums', () => {

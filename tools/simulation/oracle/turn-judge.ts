@@ -74,7 +74,12 @@ export class TurnJudge {
     }
     if (this.#waiting.has(workflow.uid)) return;
     for (const other of this.#waiting.values()) {
-      this.#stretches.set(pairOf(workflow, other), { sinceMs: nowMs, sent: new Map(), unexpired: new Set(), expired: new Map() });
+      this.#stretches.set(pairOf(workflow, other), {
+        sinceMs: nowMs,
+        sent: new Map(),
+        unexpired: new Set(),
+        expired: new Map(),
+      });
       const isAlike = priorityOf(workflow) === priorityOf(other);
       this.#coverage.add('Held back', isAlike ? 'Beside one as urgent' : 'Beside a more urgent one');
     }
