@@ -3,29 +3,36 @@ import { Coverage } from '../../tools/simulation/oracle/coverage.ts';
 import { TurnJudge, type TurnTaken } from '../../tools/simulation/oracle/turn-judge.ts';
 
 /** A change of a run of which more is held back. It has only what the judge reads. */
-function turn(uid: string, request: object): TurnTaken {
+function turn(uid: string, nowMs: number, request: object): TurnTaken {
   return {
     workflow: { uid, key: uid, canvas: {} },
     request: { publishes: [], records: [], ...request },
     after: { ledger: new Map([['q', 1]]), head: { cancelled: '' } },
-    ...{ nowMs: 0, latencyMs: 1 },
+    ...{ nowMs, latencyMs: 1 },
   } as unknown as TurnTaken;
 }
 
-/** One run sends a hundred tasks, each of which fails in this way, while the other sends none. */
-function sendHundred(failure: string): void {
+/** One run sends a hundred tasks, each of which fails in this way after this time, while the other sends none. */
+function sendHundred(failure: string, afterMs: number): void {
   const judge = new TurnJudge('q', new Coverage());
-  judge.took(turn('waiting', {}));
+  judge.took(turn('waiting', 0, {}));
   for (let at = 0; at < 100; at += 1) {
-    judge.took(turn('sending', { publishes: [{ at, dispatch: { by: 'Store', destination: { queue: 'q' } } }] }));
-    judge.took(turn('sending', { records: [{ at, keep: JSON.stringify({ exc: { exc_type: failure } }) }] }));
+    judge.took(
+      turn('sending', at * afterMs, { publishes: [{ at, dispatch: { by: 'Store', destination: { queue: 'q' } } }] }),
+    );
+    judge.took(
+      turn('sending', (at + 1) * afterMs, { records: [{ at, keep: JSON.stringify({ exc: { exc_type: failure } }) }] }),
+    );
   }
 }
 
-test('a run whose tasks reach workers may not get far ahead of one that waits', () => {
-  expect(() => sendHundred('ValueError')).toThrow('sending is 73 messages ahead of waiting');
+test.each([
+  { why: 'reach workers', failure: 'ValueError', afterMs: 1 },
+  { why: 'hold places in the queue until they expire', failure: 'Expired', afterMs: 100 },
+])('a run whose tasks $why may not get far ahead of one that waits', ({ failure, afterMs }) => {
+  expect(() => sendHundred(failure, afterMs)).toThrow('sending is 73 messages ahead of waiting');
 });
 
-test('messages that expire in the queue take no turn from another run', () => {
-  expect(() => sendHundred('Expired')).not.toThrow();
+test('messages that expire as soon as they are sent take no turn from another run', () => {
+  expect(() => sendHundred('Expired', 1)).not.toThrow();
 });

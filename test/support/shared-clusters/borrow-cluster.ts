@@ -1,12 +1,12 @@
 import { once } from 'node:events';
-import { mkdtempSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdtempSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { openKubeApi } from '../../../tools/cluster/kube-api.ts';
 import { serviceAccountKubeconfig } from '../../../tools/cluster/service-account.ts';
-import type { ClusterWithChart } from '../chart.ts';
+import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
 
 /** The variable that holds the path of the lender's socket. */
 export const LENDER = 'ARPEGGIO_TEST_CLUSTER_LENDER';
@@ -19,12 +19,13 @@ export type Loan = Omit<BorrowedCluster, 'api' | 'asServiceAccount' | 'stop'> | 
 
 /**
  * A cluster that is this caller's alone until `stop`, and has nothing in it but its nodes and the chart. To start an API
- * server and install the chart takes ten seconds of a core, so test files use the same few one after the other. A test of
- * installing needs `startApiCluster` instead.
+ * server and install the chart takes ten seconds of a core, so test files use the same few one after the other. A test that
+ * needs a cluster without the chart calls `startApiCluster` instead.
  */
 export async function borrowCluster(): Promise<BorrowedCluster> {
   const path = process.env[LENDER];
-  if (path === undefined) throw new Error('only tests can borrow a cluster; a program calls startClusterWithChart');
+  // A program that uses the labs of the tests, such as test/released/record.ts, has no lender.
+  if (path === undefined) return startClusterWithChart();
   const socket = connect(path);
   const [line] = (await once(createInterface(socket), 'line')) as [string];
   socket.unref();
@@ -33,7 +34,7 @@ export async function borrowCluster(): Promise<BorrowedCluster> {
   // The files that a test writes must not reach the next one.
   const folder = mkdtempSync(join(loan.folder, 'borrower-'));
   const pki = join(folder, 'pki');
-  symlinkSync(join(loan.folder, 'pki'), pki);
+  cpSync(join(loan.folder, 'pki'), pki, { recursive: true });
   const api = openKubeApi(loan.kubeconfigPath);
   const controlPlane = { ...loan, folder, pki, api, server: api.server, adminKubeconfig: loan.kubeconfigPath };
   return {

@@ -1,5 +1,6 @@
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
+import { tickMs } from '#core/workflow/state/slots.ts';
 import { decodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
 import { usualPriority } from '#operator/runs/window/window.ts';
 import { Violation } from './violation.ts';
@@ -24,9 +25,9 @@ interface Stretch {
   readonly sinceMs: number;
   /** Messages that were sent in it, by the UID of their run. */
   readonly sent: Map<string, number>;
-  /** Those of them that are not known to have expired before a worker took them, as `UID slot`. */
-  readonly unexpired: Set<string>;
-  /** How many of them expired so, by the UID of their run. They took no worker from the other run. */
+  /** When they were sent, by `UID slot`. */
+  readonly sentAtMs: Map<string, number>;
+  /** How many of them expired at once, by the UID of their run. They took no worker and no place from the other run. */
   readonly expired: Map<string, number>;
   /** When the less urgent one sent something that it had no right to, should the other go on waiting. */
   outOfTurnAtMs?: number;
@@ -77,7 +78,7 @@ export class TurnJudge {
       this.#stretches.set(pairOf(workflow, other), {
         sinceMs: nowMs,
         sent: new Map(),
-        unexpired: new Set(),
+        sentAtMs: new Map(),
         expired: new Map(),
       });
       const isAlike = priorityOf(workflow) === priorityOf(other);
@@ -99,7 +100,7 @@ function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): v
   const count = publishes.length;
   sent.set(workflow.uid, (sent.get(workflow.uid) ?? 0) + count);
   const so = (sent.get(workflow.uid) ?? 0) - expiredIn(stretch, taken);
-  for (const { at } of publishes) stretch.unexpired.add(`${workflow.uid} ${at}`);
+  for (const { at } of publishes) stretch.sentAtMs.set(`${workflow.uid} ${at}`, taken.nowMs);
   const urgency = priorityOf(workflow) - priorityOf(other);
   if (urgency === 0) judgeAlike(taken, other, so - (sent.get(other.uid) ?? 0));
   else if (urgency > 0) judgeUrgent(taken, other, stretch);
@@ -108,12 +109,17 @@ function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): v
   }
 }
 
-/** Notes the messages of this stretch whose expiry this change records. Returns how many of the run have expired in all. */
-function expiredIn({ unexpired, expired }: Stretch, { workflow: { uid }, request }: TurnTaken): number {
-  let count = expired.get(uid) ?? 0;
-  for (const { at, keep } of request.records) {
-    if (keep?.includes('"exc_type":"Expired"') === true && unexpired.delete(`${uid} ${at}`)) count += 1;
-  }
+/** Notes the messages that this change records as expired at once. Returns how many of the run did so in the stretch. */
+function expiredIn(
+  { sentAtMs, expired }: Stretch,
+  { workflow: { uid }, request, nowMs, latencyMs }: TurnTaken,
+): number {
+  const sinceMs = nowMs - tickMs - mostCalls * latencyMs;
+  const atOnce = request.records.filter(
+    ({ at, keep }) =>
+      keep?.includes('"exc_type":"Expired"') === true && (sentAtMs.get(`${uid} ${at}`) ?? -Infinity) >= sinceMs,
+  );
+  const count = (expired.get(uid) ?? 0) + atOnce.length;
   expired.set(uid, count);
   return count;
 }
