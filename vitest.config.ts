@@ -24,7 +24,6 @@ export default defineConfig({
     projects: [
       suite('unit', {
         include: ['test/unit/**/*.test.ts', 'test/architecture.test.ts', 'examples/**/*.test.ts'],
-        testTimeout: 60_000,
         ...inOneProcess,
       }),
       suite('conformance'),

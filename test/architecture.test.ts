@@ -39,7 +39,7 @@ describe('the layers', () => {
     const ruleSet = forbidden === undefined ? {} : { forbidden };
     const cruised = await cruise(present, { ...options, baseDir: root, validate: true, ruleSet });
     result = cruised.output as ICruiseResult;
-  }, 60_000);
+  });
 
   test('every source file is looked at: no violation among nothing proves nothing', () => {
     const seen = new Set(result.modules.map(({ source }) => source));
@@ -89,7 +89,7 @@ describe('the layers', () => {
       ruleSet: { forbidden },
     });
     expect((cruised.output as ICruiseResult).summary.violations.length).toBeGreaterThan(0);
-  }, 60_000);
+  });
 });
 
 describe('the core reaches for nothing outside', () => {
