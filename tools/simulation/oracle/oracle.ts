@@ -7,6 +7,7 @@ import { hasEnded, readSlot, slotBytes, slotStateAt, type Slot } from '#core/wor
 import type { Delivery } from '#io/brokers/broker.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';
+import { decodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { EventNote } from '#io/kube/event-recorder.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
@@ -58,6 +59,8 @@ export class Oracle implements StoreWitness {
   violation: Violation | undefined;
   /** Times that Redis forgot something: what stood before may be said again, and messages may be sent again. */
   losses = 0;
+  /** By task id: the losses when its message was last put into an outbox. */
+  readonly #lossesWhenMade = new Map<string, number>();
   readonly #byRun48 = new Map<string, WorkflowCase>();
   readonly #keys = new Map<string, RunKey>();
   readonly #fences = new Map<number, number>();
@@ -135,6 +138,10 @@ export class Oracle implements StoreWitness {
 
   advanced(change: Change): void {
     this.#check(() => this.#judge(change));
+    for (const { dispatch } of change.answer.ok ? change.request.publishes : []) {
+      if (dispatch.by !== 'Outbox') continue;
+      this.#lossesWhenMade.set(messageId(decodeOutboxEntry(dispatch.entry).message) ?? '', this.losses);
+    }
   }
 
   /** An engine heard what a Workflow asks of its run. */
@@ -181,7 +188,8 @@ export class Oracle implements StoreWitness {
     this.#sentIds.add(id);
     const workflow = this.#byRun48.get(fields.run48);
     if (workflow === undefined) return;
-    workflow.sent.push(this.#sentOf(fields, queue));
+    const lossesWhenMade = byScript ? this.losses : (this.#lossesWhenMade.get(id) ?? this.losses);
+    workflow.sent.push({ ...this.#sentOf(fields, queue), lossesWhenMade });
     if (queue === retryQueue) this.coverage.add(escalated, 'Sent');
     if (!byScript && this.#surroundings.isExact()) this.#check(() => this.#judgeGivenUp(workflow, fields));
   }

@@ -1,10 +1,10 @@
 import type { EndedRun } from './ended-run.ts';
 import type { Execution, Sent } from './workflow-case.ts';
 
-/** What was sent before Redis forgot something may tell of values that are forgotten and were made again. */
+/** What was made before Redis forgot something may tell of values that are forgotten and were made again. */
 export function isOfThisMemory(each: Execution, { workflow, losses }: EndedRun): boolean {
   if (losses === 0) return true;
-  return workflow.sent.every((sent) => !isSameAttempt(sent, each) || sent.losses === losses);
+  return workflow.sent.every((sent) => !isSameAttempt(sent, each) || sent.lossesWhenMade === losses);
 }
 
 function isSameAttempt(one: Sent, other: Execution): boolean {

@@ -69,7 +69,8 @@ export class WorkflowCase {
   /** By the number of their step. */
   readonly elements: readonly Element[];
   readonly executions: Execution[] = [];
-  readonly sent: Sent[] = [];
+  /** A message may wait in an outbox while Redis forgets, so it may be made after fewer losses than it is sent. */
+  readonly sent: (Sent & { readonly lossesWhenMade: number })[] = [];
   /** Messages as workers took them. */
   readonly claims: Sent[] = [];
   /** By slot: the change that recorded its end. */
