@@ -1,8 +1,7 @@
-import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { freePorts } from '../../tools/cluster/free-port.ts';
 import { startBoundProcess, type BoundProcess } from './bound-process.ts';
 import { rabbitProgram, type RabbitProgram, type RabbitRelease } from './rabbitmq-program.ts';
@@ -25,7 +24,7 @@ export type RabbitPorts = {
 
 /** A real RabbitMQ. It ends with the process that started it. */
 export type RunningRabbit = RabbitPorts & {
-  /** Runs `rabbitmqctl`, which takes a second, and resolves to what it printed. */
+  /** Runs `rabbitmqctl`, which takes a second, and resolves to the end of what it printed. */
   ctl(...args: readonly string[]): Promise<string>;
   /** Ends the server with SIGKILL. `restart` starts it again. */
   kill(): Promise<void>;
@@ -64,10 +63,7 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
   return {
     port,
     managementPort,
-    ctl: async (...args) => {
-      const command = join(program.folder, 'rabbitmqctl');
-      return (await promisify(execFile)(command, args, { env: { ...process.env, ...env } })).stdout;
-    },
+    ctl: (...args) => control(node, args),
     kill,
     restart: async () => {
       await kill();
@@ -80,6 +76,17 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
       rmSync(folder, { recursive: true, force: true });
     },
   };
+}
+
+/**
+ * It runs in a session of its own. Erlang's threads yield while they wait for each other, and Linux then prefers all other
+ * busy processes of the same session: beside other tests a command took half a minute.
+ */
+async function control({ program, env }: Node, args: readonly string[]): Promise<string> {
+  const command = startBoundProcess([join(program.folder, 'rabbitmqctl'), ...args], { env });
+  const [code] = (await once(command.child, 'close')) as [number | null];
+  if (code !== 0) throw new Error(`rabbitmqctl ${args.join(' ')} ended with ${String(code)}: ${command.output()}`);
+  return command.output();
 }
 
 async function launch({ program, folder, env }: Node): Promise<BoundProcess> {
@@ -121,7 +128,7 @@ function environment({ program, folder, name, distributionPort, epmdPort }: Plac
     RABBITMQ_NODENAME: `${name}@localhost`,
     RABBITMQ_DIST_PORT: String(distributionPort),
     RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: '-kernel inet_dist_use_interface {127,0,0,1}',
-    // Its threads would spin while they wait. On a busy machine a command then takes a minute.
+    // Its threads would spin while they wait.
     RABBITMQ_CTL_ERL_ARGS: '+S 1:1 +SDcpu 1:1 +SDio 1 +sbwt none +sbwtdcpu none +sbwtdio none',
     RABBITMQ_MNESIA_BASE: join(folder, 'data'),
     RABBITMQ_LOG_BASE: folder,
