@@ -188,8 +188,7 @@ export class Oracle implements StoreWitness {
     this.#sentIds.add(id);
     const workflow = this.#byRun48.get(fields.run48);
     if (workflow === undefined) return;
-    const lossesWhenMade = byScript ? this.losses : (this.#lossesWhenMade.get(id) ?? this.losses);
-    workflow.sent.push({ ...this.#sentOf(fields, queue), lossesWhenMade });
+    workflow.sent.push({ ...this.#sentOf(fields, queue), lossesWhenMade: this.#lossesWhenMade.get(id) });
     if (queue === retryQueue) this.coverage.add(escalated, 'Sent');
     if (!byScript && this.#surroundings.isExact()) this.#check(() => this.#judgeGivenUp(workflow, fields));
   }

@@ -4,7 +4,7 @@ import type { Execution, Sent } from './workflow-case.ts';
 /** What was made before Redis forgot something may tell of values that are forgotten and were made again. */
 export function isOfThisMemory(each: Execution, { workflow, losses }: EndedRun): boolean {
   if (losses === 0) return true;
-  return workflow.sent.every((sent) => !isSameAttempt(sent, each) || sent.lossesWhenMade === losses);
+  return workflow.sent.every((sent) => !isSameAttempt(sent, each) || (sent.lossesWhenMade ?? sent.losses) === losses);
 }
 
 function isSameAttempt(one: Sent, other: Execution): boolean {

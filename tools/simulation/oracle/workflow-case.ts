@@ -48,6 +48,8 @@ export interface Sent {
   readonly change: number;
   /** Times that Redis had forgotten something by then. */
   readonly losses: number;
+  /** The same when it was put into an outbox, if it was. It may wait there while Redis forgets. */
+  readonly lossesWhenMade?: number | undefined;
   /** Virtual time. */
   readonly atMs: number;
   /** Nothing was broken until then. */
@@ -69,8 +71,7 @@ export class WorkflowCase {
   /** By the number of their step. */
   readonly elements: readonly Element[];
   readonly executions: Execution[] = [];
-  /** A message may wait in an outbox while Redis forgets, so it may be made after fewer losses than it is sent. */
-  readonly sent: (Sent & { readonly lossesWhenMade: number })[] = [];
+  readonly sent: Sent[] = [];
   /** Messages as workers took them. */
   readonly claims: Sent[] = [];
   /** By slot: the change that recorded its end. */
