@@ -29,7 +29,7 @@ export default defineConfig({
       suite('conformance'),
       suite('golden', inOneProcess),
       suite('scenarios', inOneProcess),
-      suite('simulation'),
+      suite('simulation', inOneProcess),
       suite('integration'),
       suite('cluster', { testTimeout: 900_000, hookTimeout: 1_800_000, fileParallelism: false }),
     ],

@@ -27,7 +27,8 @@ const LANES: readonly Lane[] = [
   [
     { suites: ['static'], filesAtOnce: 1 },
     { suites: ['unit', 'golden', 'scenarios'], filesAtOnce: 2 },
-    { suites: ['simulation'], filesAtOnce: 2 },
+    // Its files use the same two threads, which are fast only once V8 has compiled the engine in them.
+    { suites: ['simulation'], filesAtOnce: 1 },
   ],
   [
     { suites: ['cluster'], filesAtOnce: 1 },

@@ -5,7 +5,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const slow = new Set(
   [
     ...['celery-differential', 'celery-endurance', 'celery-sentinel', 'operator-memory', 'package'],
-    ...['rabbitmq-conditions', 'rabbitmq-restart', 'single-file', 'many-seeds', 'exhaustive'],
+    ...['rabbitmq-conditions', 'rabbitmq-restart', 'single-file', 'many-seeds', 'planted-bugs'],
   ].map((name) => `${name}.test.ts`),
 );
 
