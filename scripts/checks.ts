@@ -51,5 +51,7 @@ export async function runChecks(checks: readonly Command[]): Promise<Outcome[]> 
   for (const { name, code, output } of outcomes) {
     if (code !== 0) console.log(`\n── ${name} failed (exit code ${code}) ──\n${output.trimEnd()}`);
   }
+  if (outcomes.some(({ name, code }) => code !== 0 && staticChecks.some((check) => check.name === name)))
+    console.log('\nnpm run fix mends what can be mended');
   return outcomes;
 }
