@@ -80,7 +80,7 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
 
 /**
  * It runs in a session of its own. Erlang's threads yield while they wait for each other, and Linux then prefers all other
- * busy processes of the same session: beside other tests a command took half a minute.
+ * busy processes of the same session: beside other tests a command would take half a minute.
  */
 async function control({ program, env }: Node, args: readonly string[]): Promise<string> {
   const command = startBoundProcess([join(program.folder, 'rabbitmqctl'), ...args], { env });

@@ -27,8 +27,6 @@ export interface EnduranceOptions extends PlaceOptions {
   /** Default: half of the tasks belong to Workflows, which send lost ones again. */
   readonly sender?: 'Client';
   readonly seed: number;
-  /** A folder for all that was seen, and for the output of every process: there the cause of a fault is found. */
-  readonly evidence?: string | undefined;
   readonly tell: (text: string) => void;
 }
 

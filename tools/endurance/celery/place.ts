@@ -38,7 +38,7 @@ export interface Place {
 export interface PlaceOptions {
   readonly broker: BrokerName;
   readonly pods: PoolSizes;
-  /** An existing folder for the output of every process. */
+  /** A folder for all that was seen, and for the output of every process. `openPlace` expects it to exist. */
   readonly evidence?: string | undefined;
   /** The program of the TypeScript pool. Default: Arpeggio's worker from the sources. */
   readonly worker?: string | undefined;
