@@ -8,7 +8,9 @@ import { isKubeError } from './kube-error.ts';
 import { listObjects, type ListScope, type ObjectList } from './list.ts';
 import { keyOf, type KubeObject } from './object.ts';
 import { type Change, ObjectStore } from './object-store.ts';
+import { UnreportedObjects } from './unreported-objects.ts';
 import { WatchLag } from './watch-lag.ts';
+import { watchSilence } from './watch-silence.ts';
 import { watchObjects, type WatchEvent } from './watch.ts';
 
 export interface ReflectorOptions<T extends KubeObject> {
@@ -43,6 +45,7 @@ export class Reflector<T extends KubeObject> {
   readonly #timers: Timers;
   readonly #store: ObjectStore<T>;
   readonly #lag: WatchLag;
+  readonly #unreported = new UnreportedObjects<T>();
   readonly #listeners = new Set<(change: Change<T>) => void>();
   readonly #unsynced = new Set<string | undefined>();
   readonly #synced = Promise.withResolvers<undefined>();
@@ -100,7 +103,17 @@ export class Reflector<T extends KubeObject> {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Stores the response to our own write, so that the next read of this copy includes it. */
+  /** Remembers an object that we created. `adopt` would pass it over, because it cannot tell new from deleted. */
+  expect(object: T): void {
+    this.#unreported.add(this.#refined(object));
+  }
+
+  /** The objects given to `expect` that this copy does not know of yet. */
+  expected(): T[] {
+    return this.#unreported.list().filter((each) => this.get(keyOf(each))?.metadata.uid !== each.metadata.uid);
+  }
+
+  /** Stores the response to our own change of a known object, so that the next read of this copy includes it. */
   adopt(object: T): void {
     const changes = this.#store.adopt(this.#refined(object));
     this.#lag.wrote(object, changes.length > 0);
@@ -126,10 +139,9 @@ export class Reflector<T extends KubeObject> {
   }
 
   async #list(namespace: string | undefined, signal: AbortSignal): Promise<string> {
-    const { client } = this.#options;
-    const list = await this.#read(client, namespace, signal);
+    const list = await this.#read(this.#options.client, namespace, signal);
     this.#tellAll(this.#store.replace(list.objects, namespace));
-    this.#lag.reached(namespace, list.resourceVersion);
+    this.#reached(namespace, list.resourceVersion);
     this.#unsynced.delete(namespace);
     if (this.isSynced) this.#synced.resolve(undefined);
     return list.resourceVersion;
@@ -141,7 +153,7 @@ export class Reflector<T extends KubeObject> {
    */
   async #watch(namespace: string | undefined, position: Position, signal: AbortSignal): Promise<void> {
     const { client, inactivityMs = 90_000 } = this.#options;
-    const silence = this.#silence(inactivityMs);
+    const silence = watchSilence(this.#timers, inactivityMs);
     const openedAtMs = this.#timers.nowMs();
     try {
       const events = watchObjects<T>(client, this.#scope(namespace), {
@@ -153,7 +165,7 @@ export class Reflector<T extends KubeObject> {
       for await (const event of events) {
         silence.heard();
         this.#take(event, position);
-        this.#lag.reached(namespace, position.version);
+        this.#reached(namespace, position.version);
       }
     } finally {
       silence.stop();
@@ -162,18 +174,9 @@ export class Reflector<T extends KubeObject> {
     if (this.#timers.nowMs() - openedAtMs < 1_000) await rest(this.#timers, 200 + this.#timers.chance() * 300, signal);
   }
 
-  /** Returns a signal that aborts when `heard` was not called for `inactivityMs`. */
-  #silence(inactivityMs: number) {
-    const timers = this.#timers;
-    const controller = new AbortController();
-    let heardAtMs = timers.nowMs();
-    const look = (): void => {
-      const leftMs = heardAtMs + inactivityMs - timers.nowMs();
-      if (leftMs > 0) stop = timers.after(leftMs, look);
-      else controller.abort(new Error(`the watch was silent for ${String(inactivityMs)} ms`));
-    };
-    let stop = timers.after(inactivityMs, look);
-    return { signal: controller.signal, heard: () => (heardAtMs = timers.nowMs()), stop: () => stop() };
+  #reached(namespace: string | undefined, version: string | undefined): void {
+    this.#lag.reached(namespace, version);
+    this.#unreported.reached(namespace, version);
   }
 
   #take(event: WatchEvent<T>, position: Position): void {

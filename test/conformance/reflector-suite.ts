@@ -87,6 +87,22 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(1);
     });
 
+    test('expects what was created unheard, until it knows better', async () => {
+      const expected = (): readonly string[] => reflector.expected().map(({ metadata }) => metadata.name);
+      const late = await create('reported-and-gone');
+      await untilKnown('reported-and-gone');
+      await remove('reported-and-gone');
+      await untilGone('reported-and-gone');
+      world.network.mute();
+      for (const made of [late, await create('stays'), await create('goes')]) reflector.expect(made);
+      await remove('goes');
+      expect(expected()).toEqual(['stays', 'goes']);
+      world.network.forgetPast();
+      await breakDown();
+      await untilKnown('stays');
+      expect(expected()).toEqual([]);
+    });
+
     test('goes on after the server asked to be left alone, and not before', async () => {
       world.network.throttleNextWatch(2);
       const cutAtMs = world.timers.nowMs();

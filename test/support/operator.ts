@@ -23,6 +23,8 @@ export function outsideEnvironment(chart: InstalledChart): Record<string, string
 export interface TestOperatorOptions {
   /** Default: the kubeconfig with the chart's role. */
   readonly kubeconfigPath?: string;
+  /** Instead of a file. */
+  readonly kubeConfig?: KubeConfig;
   /** Variables in addition to those that the chart sets. */
   readonly environment?: Readonly<Record<string, string>>;
 }
@@ -33,12 +35,20 @@ export interface TestOperatorOptions {
  */
 export async function startTestOperator(
   chart: InstalledChart,
-  { kubeconfigPath = chart.kubeconfigPath, environment = {} }: TestOperatorOptions = {},
+  {
+    kubeconfigPath = chart.kubeconfigPath,
+    kubeConfig = loaded(kubeconfigPath),
+    environment = {},
+  }: TestOperatorOptions = {},
 ): Promise<RunningOperator> {
-  const kubeConfig = new KubeConfig();
-  kubeConfig.loadFromFile(kubeconfigPath);
   const config = parseConfig({ ...outsideEnvironment(chart), ...environment });
   const operator = await startOperator({ kubeConfig, config, log: openLog(config), setups: controllerSetups });
   await operator.ready;
   return operator;
+}
+
+function loaded(path: string): KubeConfig {
+  const kubeConfig = new KubeConfig();
+  kubeConfig.loadFromFile(path);
+  return kubeConfig;
 }

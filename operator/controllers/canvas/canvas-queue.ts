@@ -31,8 +31,9 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
         const { namespace } = queue.metadata;
         const open = ports.get({ namespace, name: queue.spec.connection });
         const maxRunning = mostRunning(queue);
-        const sent = workflowsOf(queue, deps);
-        await deleteSurplus(queue, sent, deps);
+        await deleteSurplus(queue, madeOf(queue, reflectors.workflows.list()), deps);
+        // The watch may be far behind, and those that it has not reported yet run all the same.
+        const sent = madeOf(queue, [...reflectors.workflows.list(), ...reflectors.workflows.expected()]);
         let running = sent.filter(isRunning).length;
         const most = Math.min(maxRunning, running + limits.runningCanvases - sent.filter(isLive).length);
         while (open !== undefined && running < most && !signal.aborted) {
@@ -42,7 +43,8 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
           running += taken.filter((each) => each === 'Workflow').length;
           if (taken.includes('Waits')) return { requeueAfterMs: lookAgainMs };
         }
-        return undefined;
+        // One that is deleted before the watch has reported it may make room without any event.
+        return madeOf(queue, reflectors.workflows.expected()).length > 0 ? { requeueAfterMs: lookAgainMs } : undefined;
       },
     },
     concurrency: 8,
@@ -107,10 +109,10 @@ function takesCanvases({ spec, metadata }: TaskQueue): boolean {
 }
 
 /** The Workflows that were made of this queue's messages. */
-function workflowsOf({ metadata }: TaskQueue, { reflectors }: ControllerDeps): readonly Workflow[] {
-  return reflectors.workflows
-    .list()
-    .filter((each) => each.metadata.namespace === metadata.namespace && sentCanvasOf(each)?.queue === metadata.name);
+function madeOf({ metadata }: TaskQueue, workflows: readonly Workflow[]): readonly Workflow[] {
+  return workflows.filter(
+    (each) => each.metadata.namespace === metadata.namespace && sentCanvasOf(each)?.queue === metadata.name,
+  );
 }
 
 /** A run that only waits for a countdown or an eta needs no worker, so it keeps no other from running. */

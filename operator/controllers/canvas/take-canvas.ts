@@ -80,7 +80,7 @@ async function create({ id, wanted, notes }: Wanted, { queue, deps }: Place): Pr
   const { client, reflectors, events } = deps;
   try {
     const created = await createObject<Workflow>(client, resources.workflows, wanted);
-    reflectors.workflows.adopt(created);
+    reflectors.workflows.expect(created);
     for (const note of notes)
       events.recordEvent({
         ...{ resource: resources.workflows, regarding: created, type: 'Warning', action: 'Create' },
@@ -99,8 +99,10 @@ async function takenName(id: string, { queue, deps }: Place): Promise<CanvasEnd 
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(id) };
   const found = await readObject<Workflow>(deps.client, resources.workflows, name);
   if (found === undefined) throw new Error(`Workflow ${name.name} was there and is gone; trying again`);
-  if (sentCanvasOf(found)?.taskId === id) return undefined;
-  return canvasFailure(`somebody else made a Workflow named ${name.name}; delete it and send the canvas again`);
+  if (sentCanvasOf(found)?.taskId !== id)
+    return canvasFailure(`somebody else made a Workflow named ${name.name}; delete it and send the canvas again`);
+  deps.reflectors.workflows.expect(found);
+  return undefined;
 }
 
 /**

@@ -1,0 +1,20 @@
+import type { Timers } from '#core/base/timers.ts';
+
+export interface WatchSilence {
+  readonly signal: AbortSignal;
+  readonly heard: () => void;
+  readonly stop: () => void;
+}
+
+/** Its signal aborts when `heard` was not called for `inactivityMs`. */
+export function watchSilence(timers: Timers, inactivityMs: number): WatchSilence {
+  const controller = new AbortController();
+  let heardAtMs = timers.nowMs();
+  const look = (): void => {
+    const leftMs = heardAtMs + inactivityMs - timers.nowMs();
+    if (leftMs > 0) stop = timers.after(leftMs, look);
+    else controller.abort(new Error(`the watch was silent for ${String(inactivityMs)} ms`));
+  };
+  let stop = timers.after(inactivityMs, look);
+  return { signal: controller.signal, heard: () => void (heardAtMs = timers.nowMs()), stop: () => stop() };
+}
