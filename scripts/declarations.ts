@@ -18,11 +18,11 @@ const importing = /(from |import\()(['"])([^'"]+)\2/g;
  * import. Throws when one of them imports another package, because ours installs no dependencies.
  */
 export function declarationsOf(entries: readonly string[]): ReadonlyMap<string, string> {
-  const emitted = emit(entries);
+  const emit = emitterOf(entries);
   const wanted = new Map<string, string>();
   const visit = (path: string): void => {
     if (wanted.has(path)) return;
-    const text = emitted.get(path);
+    const text = emit(path);
     if (text === undefined) throw new Error(`no types were made for ${path}`);
     const targets: string[] = [];
     const rewritten = text.replaceAll(importing, (_all, before: string, quote: string, name: string) => {
@@ -48,7 +48,8 @@ function sourceOf(name: string, from: string): string | undefined {
   throw new Error(`${from}: its types come from ${name}, which users of the package do not have`);
 }
 
-function emit(entries: readonly string[]): ReadonlyMap<string, string> {
+/** Makes one file of declarations at a time. Users need few of them, and to make all would take four times as long. */
+function emitterOf(entries: readonly string[]): (path: string) => string | undefined {
   const { config } = ts.readConfigFile(join(ROOT, 'tsconfig.json'), (path) => ts.sys.readFile(path)) as {
     config: { compilerOptions: object };
   };
@@ -56,11 +57,14 @@ function emit(entries: readonly string[]): ReadonlyMap<string, string> {
     { ...config.compilerOptions, noEmit: false, declaration: true, emitDeclarationOnly: true, removeComments: false },
     ROOT,
   );
-  const texts = new Map<string, string>();
   const program = ts.createProgram(
     entries.map((entry) => join(ROOT, entry)),
     { ...options, rootDir: ROOT },
   );
-  program.emit(undefined, (path, text) => texts.set(relative(ROOT, path), text));
-  return texts;
+  return (path) => {
+    const source = program.getSourceFile(join(ROOT, path.replace(/\.d\.ts$/, '.ts')));
+    let emitted: string | undefined;
+    if (source !== undefined) program.emit(source, (_path, text) => (emitted = text));
+    return emitted;
+  };
 }
