@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { errorText } from '#core/base/error-text.ts';
+import { chromiumProgram } from '../test/support/chromium.ts';
 import { installPackages } from '../tools/cluster/packages.ts';
 import type { SuiteName } from './suites.ts';
 
@@ -27,8 +28,8 @@ const prerequisites: readonly Prerequisite[] = [
   {
     what: 'Chromium',
     neededBy: ['integration'],
-    probe: [process.env['ARPEGGIO_CHROMIUM'] ?? 'chromium', '--version'],
-    debianPackages: ['chromium'],
+    probe: [chromiumProgram, '--version'],
+    debianPackages: ['chromium-headless-shell'],
   },
   {
     what: 'promtool',

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { chromiumProgram } from './chromium.ts';
 
 const WITHIN_MS = 90_000;
 /** How long the scripts of a page may take by the page's own clock. It stands still while the page loads something. */
@@ -34,8 +35,10 @@ async function browse(url: string, words: readonly string[]): Promise<string> {
   const time = `--virtual-time-budget=${SCRIPTS_MS}`;
   const argv = ['--headless', '--disable-gpu', ...quiet, ...asRoot, `--user-data-dir=${profile}`, time, ...words, url];
   try {
-    const program = process.env['ARPEGGIO_CHROMIUM'] ?? 'chromium';
-    const { stdout } = await promisify(execFile)(program, argv, { timeout: WITHIN_MS, maxBuffer: 64 * 1024 * 1024 });
+    const { stdout } = await promisify(execFile)(chromiumProgram, argv, {
+      timeout: WITHIN_MS,
+      maxBuffer: 64 * 1024 * 1024,
+    });
     return stdout;
   } finally {
     rmSync(profile, { recursive: true, force: true, maxRetries: 5 });

@@ -1,4 +1,5 @@
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+import { chromiumProgram } from './chromium.ts';
 
 /** A machine that has much to do needs long for what a person sees at once. */
 const PATIENCE_MS = 60_000;
@@ -6,7 +7,7 @@ const PATIENCE_MS = 60_000;
 /** A browser that the tests steer. Each page gets a profile of its own. */
 export function startBrowser(): Promise<Browser> {
   return chromium.launch({
-    executablePath: process.env['ARPEGGIO_CHROMIUM'] ?? '/usr/bin/chromium',
+    executablePath: chromiumProgram,
     // Chromium does not start as root with its sandbox.
     chromiumSandbox: process.getuid?.() !== 0,
     timeout: PATIENCE_MS,
