@@ -53,8 +53,14 @@ async function queueOn(
     untilCondition(cluster.api, { kind: 'TaskQueue', namespace, name: 'jobs', reason, type });
 }
 
-const allow = (user: string, vhost: string, right: string): Promise<string> =>
-  rabbit.ctl('set_permissions', '-p', vhost, user, right, right, right);
+const allow = (user: string, vhost: string, right: string): Promise<unknown> =>
+  rabbit.manage('PUT', `/permissions/${encodeURIComponent(vhost)}/${user}`, {
+    configure: right,
+    write: right,
+    read: right,
+  });
+const setPassword = (user: string, password: string): Promise<unknown> =>
+  rabbit.manage('PUT', `/users/${user}`, { password, tags: '' });
 
 /** Takes a message as a foreign worker does, of which only RabbitMQ knows. */
 async function expectHeldByOthers(vhost: string, namespace: string): Promise<void> {
@@ -72,15 +78,15 @@ async function expectHeldByOthers(vhost: string, namespace: string): Promise<voi
 test('a missing virtual host', async () => {
   const until = await queueOn('guest:guest', 'shop');
   expect((await until('NotPermitted')).message).toContain('has no virtual host shop');
-  await rabbit.ctl('add_vhost', 'shop');
+  await rabbit.manage('PUT', '/vhosts/shop');
   await allow('guest', 'shop', '.*');
   await until('Ready');
 });
 
 test('a queue that drops messages, if the connection names the management API', async () => {
-  await rabbit.ctl('add_vhost', 'lossy');
+  await rabbit.manage('PUT', '/vhosts/lossy');
   await allow('guest', 'lossy', '.*');
-  await rabbit.ctl('set_policy', '-p', 'lossy', 'short', '.*', '{"max-length":5}');
+  await rabbit.manage('PUT', '/policies/lossy/short', { pattern: '.*', definition: { 'max-length': 5 } });
   const management = `http://127.0.0.1:${rabbit.managementPort}`;
   const until = await queueOn('guest:guest', 'lossy', { management });
   const { message } = await until('OldestDropped', 'MessagesKept');
@@ -95,9 +101,12 @@ test('a queue that drops messages, if the connection names the management API', 
 });
 
 test('a full queue, while the operator has messages for it', async () => {
-  await rabbit.ctl('add_vhost', 'full');
+  await rabbit.manage('PUT', '/vhosts/full');
   await allow('guest', 'full', '.*');
-  await rabbit.ctl('set_policy', '-p', 'full', 'short', '.*', '{"max-length":1,"overflow":"reject-publish"}');
+  await rabbit.manage('PUT', '/policies/full/short', {
+    pattern: '.*',
+    definition: { 'max-length': 1, overflow: 'reject-publish' },
+  });
   const until = await queueOn('guest:guest', 'full');
   await until('Ready');
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/faults-${count}/workflows`;
@@ -110,36 +119,35 @@ test('a full queue, while the operator has messages for it', async () => {
       spec: { task: 'a', queue: 'jobs' },
     });
   expect((await until('QueueFull')).message).toContain('add workers, or raise its x-max-length');
-  await rabbit.ctl('clear_policy', '-p', 'full', 'short');
+  await rabbit.manage('DELETE', '/policies/full/short');
   await until('NoWorkerPool');
 });
 
 test('a wrong password', async () => {
-  await rabbit.ctl('add_user', 'ann', 'old');
+  await setPassword('ann', 'old');
   await allow('ann', '/', '.*');
   const until = await queueOn('ann:new', '%2F');
   const { message } = await until('AuthenticationFailed');
   expect(message).toContain('refuses the user name or the password: correct them in the connection Secret');
-  await rabbit.ctl('change_password', 'ann', 'new');
+  await setPassword('ann', 'new');
   await until('Ready');
 });
 
 test('an account without rights, and a queue that somebody deletes', async () => {
-  await rabbit.ctl('add_user', 'bob', 'pw');
-  await rabbit.ctl('add_vhost', 'bobs');
+  await setPassword('bob', 'pw');
+  await rabbit.manage('PUT', '/vhosts/bobs');
   await allow('bob', 'bobs', '^$');
   const until = await queueOn('bob:pw', 'bobs');
   const { message } = await until('NotPermitted');
   expect(message).toMatch(/the queue jobs could not be made: .* allow it to configure the queue/);
   await allow('bob', 'bobs', '.*');
   await until('Ready');
-  const queues = (): Promise<string> => rabbit.ctl('list_queues', '-q', '-p', 'bobs', 'name');
   await allow('bob', 'bobs', '^$');
-  await rabbit.ctl('delete_queue', '-p', 'bobs', 'jobs');
+  await rabbit.manage('DELETE', '/queues/bobs/jobs');
   await until('NotPermitted');
   await allow('bob', 'bobs', '.*');
   await until('Ready');
-  expect(await queues()).toContain('jobs');
+  expect(await rabbit.manage('GET', '/queues/bobs/jobs')).toMatchObject({ name: 'jobs' });
 });
 
 describe('what is taken ends, and the rest waits,', () => {

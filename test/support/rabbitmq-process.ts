@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '../../tools/cluster/free-port.ts';
 import { startBoundProcess, type BoundProcess } from './bound-process.ts';
+import { manageRabbit, type ManagementMethod } from './rabbitmq-management.ts';
 import { rabbitProgram, type RabbitProgram, type RabbitRelease } from './rabbitmq-program.ts';
 
 const READY_WITHIN_MS = 240_000;
@@ -24,7 +25,9 @@ export type RabbitPorts = {
 
 /** A real RabbitMQ. It ends with the process that started it. */
 export type RunningRabbit = RabbitPorts & {
-  /** Runs `rabbitmqctl`, which takes a second, and resolves to the end of what it printed. */
+  /** Calls the management API: `manage('PUT', '/vhosts/shop')`. */
+  manage(method: ManagementMethod, path: string, body?: unknown): Promise<unknown>;
+  /** For what that API lacks. Runs `rabbitmqctl`, which takes a second, and resolves to the end of what it printed. */
   ctl(...args: readonly string[]): Promise<string>;
   /** Ends the server with SIGKILL. `restart` starts it again. */
   kill(): Promise<void>;
@@ -63,6 +66,7 @@ export async function startRabbit({ release = '4.2', settings = [] }: RabbitOpti
   return {
     port,
     managementPort,
+    manage: (method, path, body) => manageRabbit(managementPort, method, path, body),
     ctl: (...args) => control(node, args),
     kill,
     restart: async () => {

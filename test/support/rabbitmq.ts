@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, vi } from 'vitest';
 import type { AmqpAddress } from '#core/resources/amqp-address.ts';
+import { manageRabbit, type ManagementMethod } from './rabbitmq-management.ts';
 import type { RabbitPorts } from './rabbitmq-process.ts';
 import type { RabbitRelease } from './rabbitmq-program.ts';
 import { sharedRabbit, type SharedRabbit } from './rabbitmq-shared.ts';
@@ -17,7 +18,7 @@ export interface RabbitOfFile {
   /** `http://guest:guest@127.0.0.1:port` */
   readonly managementUrl: string;
   /** Calls the management API: `manage('GET', '/queues/VHOST')`, where `VHOST` stands for this virtual host. */
-  manage(method: 'GET' | 'PUT' | 'POST' | 'DELETE', path: string, body?: unknown): Promise<unknown>;
+  manage(method: ManagementMethod, path: string, body?: unknown): Promise<unknown>;
   /** Cuts the connections of all clients of this virtual host, once there are any. */
   closeConnections(): Promise<void>;
 }
@@ -40,7 +41,7 @@ export function rabbitOfFile(release: RabbitRelease = '4.2'): RabbitOfFile {
     get managementUrl() {
       return `http://guest:guest@127.0.0.1:${ports().managementPort}`;
     },
-    manage: (method, path, body) => manage(ports(), method, path.replaceAll('VHOST', vhost), body),
+    manage: (method, path, body) => manageRabbit(ports().managementPort, method, path.replaceAll('VHOST', vhost), body),
     closeConnections: async () => {
       const list = async () => (await file.manage('GET', '/vhosts/VHOST/connections')) as readonly { name: string }[];
       await vi.waitFor(async () => expect(await list()).not.toEqual([]), { timeout: 90_000, interval: 20 });
@@ -60,16 +61,4 @@ export function rabbitOfFile(release: RabbitRelease = '4.2'): RabbitOfFile {
     server.leave();
   });
   return file;
-}
-
-/** Calls the management API. Rejects if it refuses. */
-async function manage({ managementPort }: RabbitPorts, method: string, path: string, body?: unknown): Promise<unknown> {
-  const response = await fetch(`http://127.0.0.1:${managementPort}/api${path}`, {
-    method,
-    headers: { authorization: `Basic ${btoa('guest:guest')}`, 'content-type': 'application/json' },
-    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-  });
-  const text = await response.text();
-  if (!response.ok) throw new Error(`${method} ${path} is refused: ${response.status} ${text}`);
-  return text === '' ? undefined : JSON.parse(text);
 }

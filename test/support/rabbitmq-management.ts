@@ -1,0 +1,18 @@
+export type ManagementMethod = 'GET' | 'PUT' | 'POST' | 'DELETE';
+
+/** Calls the management API of a server on this machine, as `guest`. Rejects if it refuses. */
+export async function manageRabbit(
+  port: number,
+  method: ManagementMethod,
+  path: string,
+  body?: unknown,
+): Promise<unknown> {
+  const response = await fetch(`http://127.0.0.1:${port}/api${path}`, {
+    method,
+    headers: { authorization: `Basic ${btoa('guest:guest')}`, 'content-type': 'application/json' },
+    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
+  });
+  const text = await response.text();
+  if (!response.ok) throw new Error(`${method} ${path} is refused: ${response.status} ${text}`);
+  return text === '' ? undefined : JSON.parse(text);
+}
