@@ -1,24 +1,18 @@
-import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import { buildDeployment } from '#operator/desired/deployment.ts';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
-import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { until } from '../../tools/cluster/kube-api.ts';
 import { kubectlOf, type Kubectl } from '../support/kubectl.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 /** The fields of a Celery pool and of a pod's volumes, as a real API server understands them. */
 
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let kubectl: Kubectl;
 
 beforeAll(async () => {
-  cluster = await startApiCluster();
+  cluster = await borrowCluster();
   kubectl = kubectlOf(cluster);
-  await kubectl(['apply', '-f', join(REPOSITORY, 'crds', 'workerpools.yaml')]);
-  const path = '/apis/arpeggio.dev/v1alpha1/workerpools?limit=1';
-  await until('pools are served', 60_000, async () => (await cluster.api.call('GET', path)).status === 200);
 });
 afterAll(() => cluster.stop());
 

@@ -1,23 +1,16 @@
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
-import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import { until } from '../../tools/cluster/kube-api.ts';
 import { kubectlOf, type Kubectl } from '../support/kubectl.ts';
+import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 
 /** What a real API server makes of Workflows, by the CRD alone. */
 
 const apiVersion = 'arpeggio.dev/v1alpha1';
-let cluster: ApiCluster;
+let cluster: BorrowedCluster;
 let kubectl: Kubectl;
 
 beforeAll(async () => {
-  cluster = await startApiCluster();
+  cluster = await borrowCluster();
   kubectl = kubectlOf(cluster);
-  await kubectl(['apply', '-f', join(REPOSITORY, 'crds', 'workflows.yaml')]);
-  await until('kubectl finds workflows', 60_000, async () =>
-    (await kubectl(['api-resources', '--categories=arpeggio', '--no-headers'])).includes('awf'),
-  );
 });
 afterAll(() => cluster.stop());
 
