@@ -18,31 +18,32 @@ export type Batch = { readonly suites: readonly SuiteName[]; readonly filesAtOnc
 /** Batches that run one after the other. */
 export type Lane = readonly Batch[];
 
+/** Lanes that run side by side. */
+export type Stage = readonly Lane[];
+
 /**
- * The lanes run side by side: what only computes uses the time in which the cluster waits. The fast suites, which find
- * most faults, come first in their lane. A file that waits for servers or clocks leaves its core to others, so many of
- * those run at once.
+ * In the first stage, what only computes uses the time in which the cluster waits. The fast suites, which find most
+ * faults, come first in their lane. In the second, files wait for servers or clocks, so many of them run at once. Among
+ * all their processes the simulation would lose the processor's caches all the time, and need half as much again.
  */
-const LANES: readonly Lane[] = [
+const STAGES: readonly Stage[] = [
   [
-    { suites: ['static'], filesAtOnce: 1 },
-    { suites: ['unit', 'golden', 'scenarios'], filesAtOnce: 2 },
-    // Its files use the same two threads, which are fast only once V8 has compiled the engine in them.
-    { suites: ['simulation'], filesAtOnce: 1 },
+    [
+      { suites: ['static'], filesAtOnce: 1 },
+      { suites: ['unit', 'golden', 'scenarios'], filesAtOnce: 2 },
+      // Its files use the same two threads, which are fast only once V8 has compiled the engine in them.
+      { suites: ['simulation'], filesAtOnce: 1 },
+    ],
+    [{ suites: ['cluster'], filesAtOnce: 1 }],
   ],
-  [
-    { suites: ['cluster'], filesAtOnce: 1 },
-    { suites: ['conformance', 'integration'], filesAtOnce: 6 },
-  ],
+  [[{ suites: ['conformance', 'integration'], filesAtOnce: 6 }]],
 ];
 
-/** The lanes, with nothing in them but these suites. */
-export function lanesOf(chosen: readonly SuiteName[]): readonly Lane[] {
-  const narrowed = (batch: Batch): Batch => ({
-    ...batch,
-    suites: batch.suites.filter((name) => chosen.includes(name)),
-  });
-  return LANES.map((lane) => lane.map(narrowed).filter(({ suites }) => suites.length > 0)).filter(
-    (lane) => lane.length > 0,
-  );
+/** The stages, with nothing in them but these suites. */
+export function stagesOf(chosen: readonly SuiteName[]): readonly Stage[] {
+  const narrowed = (lane: Lane): Lane =>
+    lane
+      .map((batch) => ({ ...batch, suites: batch.suites.filter((name) => chosen.includes(name)) }))
+      .filter(({ suites }) => suites.length > 0);
+  return STAGES.map((stage) => stage.map(narrowed).filter((lane) => lane.length > 0));
 }

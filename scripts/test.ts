@@ -2,7 +2,7 @@ import { durationText, endOnSignals } from './command.ts';
 import { installPrerequisites } from './prerequisites.ts';
 import { makeProvisions } from './provisions.ts';
 import { runBatch, type BatchResult } from './run-batch.ts';
-import { lanesOf, SUITES, type Lane, type SuiteName } from './suites.ts';
+import { stagesOf, SUITES, type Lane, type SuiteName } from './suites.ts';
 import { sumOf } from './tally.ts';
 
 function chosenSuites(words: readonly string[]): readonly SuiteName[] {
@@ -41,8 +41,9 @@ const missing = await installPrerequisites(suites);
 for (const sentence of missing) console.error(`FAIL ${sentence}`);
 await makeProvisions(suites);
 
-const lanes = lanesOf(suites);
-const results = (await Promise.all(lanes.map((lane) => runLane(lane, lanes.length === 1)))).flat();
+const results: BatchResult[] = [];
+for (const lanes of stagesOf(suites))
+  results.push(...(await Promise.all(lanes.map((lane) => runLane(lane, lanes.length === 1)))).flat());
 
 const sum = sumOf([...results, { passed: 0, failed: missing.length, skipped: 0 }]);
 console.log(`\nin ${durationText(performance.now() - started)}${sum.skipped === 0 ? '' : `, ${sum.skipped} skipped`}`);

@@ -5,7 +5,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const slow = new Set(
   [
     ...['celery-differential', 'celery-endurance', 'celery-sentinel', 'operator-memory', 'package'],
-    ...['rabbitmq-conditions', 'rabbitmq-restart', 'single-file', 'many-seeds', 'planted-bugs'],
+    ...['rabbitmq-conditions', 'rabbitmq-restart', 'single-file', 'exhaustive'],
   ].map((name) => `${name}.test.ts`),
 );
 

@@ -2,10 +2,12 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
-import { lanesOf, SUITES, type SuiteName } from '../../../scripts/suites.ts';
+import { stagesOf, SUITES, type SuiteName } from '../../../scripts/suites.ts';
 
 const planned = (chosen: readonly SuiteName[]): string[][][] =>
-  lanesOf(chosen).map((lane) => lane.map(({ suites }) => [...suites]));
+  stagesOf(chosen)
+    .flat()
+    .map((lane) => lane.map(({ suites }) => [...suites]));
 
 test('every suite runs exactly once', () => {
   expect(planned(SUITES).flat(2).toSorted()).toEqual(SUITES.toSorted());
