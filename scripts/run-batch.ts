@@ -35,8 +35,8 @@ async function runVitest({ suites, filesAtOnce }: Batch, isAlone: boolean): Prom
   try {
     const { code } = await (isAlone ? runAloud : runByLines)({
       name: 'vitest',
-      // With more memory, API servers, kubectl and helm need a quarter less processor time.
-      env: { GOGC: '400' },
+      // More memory saves API servers, kubectl and helm a quarter of their processor time, and a single thread a fifth.
+      env: { GOGC: '400', GOMAXPROCS: '1' },
       argv: [
         'node',
         join(ROOT, 'node_modules', '.bin', 'vitest'),
