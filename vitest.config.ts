@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { SlowFirst } from './test/support/slow-first.ts';
 
@@ -13,8 +14,11 @@ function suite(name: string, settings: object = {}) {
   return { test: { name, include: [`test/${name}/**/*.test.ts`], expect, experimental, ...limits, ...settings } };
 }
 
-/** Files of these suites leave nothing running, so they can share a process and load the sources once. */
+/** Files of these suites leave nothing running, so they can share a process, which loads and compiles the sources once. */
 const inOneProcess = { isolate: false };
+
+/** Its `sitecustomize.py` makes Python start sooner. */
+const pythonStart = fileURLToPath(new URL('test/support/python-start', import.meta.url));
 
 export default defineConfig({
   test: {
@@ -30,7 +34,11 @@ export default defineConfig({
       suite('golden', inOneProcess),
       suite('scenarios', inOneProcess),
       suite('simulation', inOneProcess),
-      suite('integration'),
+      suite('integration', {
+        ...inOneProcess,
+        setupFiles: ['test/support/between-files.ts'],
+        env: { PYTHONPATH: pythonStart },
+      }),
       suite('cluster', { testTimeout: 900_000, hookTimeout: 1_800_000, fileParallelism: false }),
     ],
   },

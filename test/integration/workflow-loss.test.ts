@@ -285,7 +285,6 @@ describe('two operators', () => {
   });
 
   test('both at work on one run: every task ends once, and the ids tell a repeat', async () => {
-    operator = await startTestOperator(lab.chart);
     const names = Array.from({ length: 12 }, (_, index) => `b${index}`);
     await lab.space.create('Workflow', 'both', { chain: names.map((name) => gate(name, { immutable: true })) });
     await lab.untilCalled('b0');

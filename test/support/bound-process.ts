@@ -2,6 +2,7 @@ import { spawn, type ChildProcess, type ChildProcessByStdio } from 'node:child_p
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import type { Readable } from 'node:stream';
+import { endWithFile } from './leftovers.ts';
 
 const KEPT_CHARACTERS = 4000;
 
@@ -29,8 +30,7 @@ export function startBoundProcess(
   argv: readonly [string, ...string[]],
   options: BoundProcessOptions = {},
 ): BoundProcess {
-  const binding = existsSync('/usr/bin/setpriv') ? ['/usr/bin/setpriv', '--pdeathsig', 'KILL'] : [];
-  const [program = '', ...args] = [...binding, ...argv];
+  const [program, ...args] = boundToParent(argv);
   const child: ChildProcessByStdio<null, Readable, Readable> = spawn(program, args, {
     // The program gets its own process group, so that its children can be killed with it.
     detached: true,
@@ -48,7 +48,13 @@ export function startBoundProcess(
   const onExit = (): void => killGroup(child);
   process.once('exit', onExit);
   child.once('exit', () => process.removeListener('exit', onExit));
+  child.once('exit', endWithFile({ end: onExit }));
   return { pid: child.pid ?? -1, child, output: () => text, stop: (graceMs = 10_000) => stop(child, graceMs) };
+}
+
+/** The command that runs a program so that the kernel kills it when its parent dies. */
+export function boundToParent(argv: readonly [string, ...string[]]): readonly [string, ...string[]] {
+  return existsSync('/usr/bin/setpriv') ? ['/usr/bin/setpriv', '--pdeathsig', 'KILL', ...argv] : argv;
 }
 
 async function stop(child: ChildProcess, graceMs: number): Promise<void> {

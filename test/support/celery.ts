@@ -115,8 +115,7 @@ export type PythonOptions = CeleryOptions & {
 /** Runs Python with `app` imported from the application's file. Returns the printed output. */
 export async function runPython(options: PythonOptions, source: string): Promise<string> {
   const python = await celeryPython(options);
-  // To look for garbage among the modules, at the start and at the end, is a quarter of a short program's time.
-  const start = `import gc; gc.disable(); from ${moduleOf(options)} import app; gc.freeze(); gc.enable()`;
+  const start = `from ${moduleOf(options)} import app`;
   const running = promisify(execFile)(python, ['-c', `${start}\n${source}`], {
     cwd: dirname(options.app),
     env: { ...process.env, ...environment(options), ...options.env },

@@ -4,6 +4,7 @@ import { controllerSetups } from '#operator/controllers/controller-setups.ts';
 import { openLog } from '#io/process/log.ts';
 import { startOperator, type RunningOperator } from '#operator/operator.ts';
 import { operatorNamespace, type InstalledChart } from './chart.ts';
+import { endWithFile } from './leftovers.ts';
 
 /**
  * The environment variables that differ from the chart's, because the operator runs outside a pod and its Redis on this
@@ -43,8 +44,16 @@ export async function startTestOperator(
 ): Promise<RunningOperator> {
   const config = parseConfig({ ...outsideEnvironment(chart), ...environment });
   const operator = await startOperator({ kubeConfig, config, log: openLog(config), setups: controllerSetups });
+  // It would work for the next file that borrows its cluster.
+  const forget = endWithFile({ end: () => operator.stop(), fault: 'an operator' });
   await operator.ready;
-  return operator;
+  return {
+    ...operator,
+    stop: () => {
+      forget();
+      return operator.stop();
+    },
+  };
 }
 
 function loaded(path: string): KubeConfig {

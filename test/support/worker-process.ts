@@ -1,5 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { boundToParent } from './bound-process.ts';
+import { endWithFile } from './leftovers.ts';
 
 export interface WorkerOptions {
   readonly url: string;
@@ -26,7 +28,8 @@ const ownMain = new URL('../../worker-image/main.ts', import.meta.url).pathname;
 /** Starts a worker and resolves when it is connected. */
 export async function startWorker(options: WorkerOptions): Promise<WorkerProcess> {
   const { url, tasks, queues = 'celery', concurrency = 2, podUid = 'pod-1', env = {}, main = ownMain } = options;
-  const child = spawn(process.execPath, [main], {
+  const [program, ...args] = boundToParent([process.execPath, main]);
+  const child = spawn(program, args, {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
       PATH: process.env['PATH'],
@@ -43,6 +46,7 @@ export async function startWorker(options: WorkerOptions): Promise<WorkerProcess
       ...env,
     },
   });
+  child.once('exit', endWithFile({ end: () => child.kill('SIGKILL') }));
   const said: string[] = [];
   const connected = Promise.withResolvers<undefined>();
   const hear = (chunk: Buffer): void => {

@@ -7,6 +7,7 @@ import { createInterface } from 'node:readline';
 import { openKubeApi } from '../../../tools/cluster/kube-api.ts';
 import { serviceAccountKubeconfig } from '../../../tools/cluster/service-account.ts';
 import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
+import { endWithFile } from '../leftovers.ts';
 
 /** The variable that holds the path of the lender's socket. */
 export const LENDER = 'ARPEGGIO_TEST_CLUSTER_LENDER';
@@ -37,13 +38,15 @@ export async function borrowCluster(): Promise<BorrowedCluster> {
   cpSync(join(loan.folder, 'pki'), pki, { recursive: true });
   const api = openKubeApi(loan.kubeconfigPath);
   const controlPlane = { ...loan, folder, pki, api, server: api.server, adminKubeconfig: loan.kubeconfigPath };
+  const stop = async (): Promise<void> => {
+    forget();
+    api.close();
+    await rm(folder, { recursive: true, force: true });
+    socket.destroy();
+  };
+  const forget = endWithFile({ end: stop, fault: 'a cluster' });
   return {
-    ...{ ...loan, folder, api },
+    ...{ ...loan, folder, api, stop },
     asServiceAccount: (namespace, name) => serviceAccountKubeconfig(controlPlane, namespace, name),
-    stop: async () => {
-      api.close();
-      await rm(folder, { recursive: true, force: true });
-      socket.destroy();
-    },
   };
 }
