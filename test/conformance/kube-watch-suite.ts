@@ -164,9 +164,12 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
     test('bears a bookmark every minute, from which the next can begin', async () => {
       const seen = watch(await versionNow());
       await create('a');
+      // A watch gets no bookmark for a version that the server had when it began, and it may have begun after `a`.
+      await world.until('it has begun', 10_000, () => seen.events.length >= 1);
+      await create('b');
       await world.until('a bookmark came', 120_000, () => told(seen).includes('Bookmark'));
-      expect(told(seen)).toEqual(['Reported a', 'Bookmark']);
-      const next = watch(versionOf(seen.events[1]!));
+      expect(told(seen)).toEqual(['Reported a', 'Reported b', 'Bookmark']);
+      const next = watch(versionOf(seen.events[2]!));
       await remove('a');
       await world.until('it goes on', 10_000, () => next.events.length >= 1);
       expect(told(next)).toEqual(['Deleted a']);
