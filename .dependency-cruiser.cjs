@@ -129,7 +129,7 @@ module.exports = {
     rule('cli-stands-alone', { path: '^cli/' }, { path: '^(scripts|tools|test)/' }, 'Imports point down.'),
     rule(
       'nothing-imports-test',
-      { pathNot: '^(test/|scripts/(bench|provisions)|tools/endurance/celery/)' },
+      { pathNot: '^(test/|scripts/(bench|prerequisites|provisions)|tools/endurance/celery/)' },
       { path: '^test/' },
       'Tests are leaves; only the benchmark, the endurance run of Celery pools, and what makes beforehand what tests need, use their servers.',
     ),
