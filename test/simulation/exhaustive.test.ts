@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Canvas, Task } from '../../tools/simulation/canvas/canvas.ts';
-import { crashedAt, effectsOf, ordered, smallWorld, type Preemptions } from '../../tools/simulation/exhaustive.ts';
+import { tryEveryOrder } from '../../tools/simulation/every-order.ts';
+import { crashedAt, effectsOf, smallWorld } from '../../tools/simulation/exhaustive.ts';
 
 function task(name: string, more: Partial<Task> = {}): Task {
   const bare = {
@@ -78,17 +79,9 @@ describe('every order with at most two preemptions', () => {
   test.each(scenarios)(
     '$name',
     async ({ canvas }) => {
-      const options = smallWorld(canvas);
-      let runs = 0;
-      const explore = async (preemptions: Preemptions): Promise<void> => {
-        const { violation, choices } = await ordered(1, preemptions, options);
-        runs += 1;
-        expect(violation === undefined ? '' : `preempted at ${preemptions.join(', ')}: ${violation}`).toBe('');
-        if (preemptions.length === 2) return;
-        for (let at = (preemptions.at(-1) ?? -1) + 1; at < choices; at += 1) await explore([...preemptions, at]);
-      };
-      await explore([]);
-      expect(runs).toBeGreaterThan(100);
+      const { orders, violations } = await tryEveryOrder(canvas);
+      expect(violations).toEqual([]);
+      expect(orders).toBeGreaterThan(100);
     },
     1_200_000,
   );

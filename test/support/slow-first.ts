@@ -5,7 +5,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const slow = new Set(
   [
     ...['celery-differential', 'celery-endurance', 'celery-sentinel', 'operator-memory', 'package'],
-    ...['rabbitmq-conditions', 'rabbitmq-restart', 'single-file', 'exhaustive'],
+    ...['rabbitmq-conditions', 'rabbitmq-restart', 'single-file'],
+    ...['data-api-certificates', 'rabbitmq-old-celery'],
   ].map((name) => `${name}.test.ts`),
 );
 

@@ -1,13 +1,10 @@
-import { on } from 'node:events';
-import { parentPort } from 'node:worker_threads';
 import { count, emptyTally, type Tally } from './report.ts';
 import { runSeed, type SeedOptions } from './seed-run.ts';
-import { setTraps } from './kernel/traps.ts';
 import { withInterruptions } from './pools/interruptions.ts';
 import { plantedBugs } from './planted-bugs.ts';
 
 /** What the threads are to do together. Each takes the next seed that nobody has taken. */
-export interface Share {
+export interface SeedShare {
   readonly from: number;
   readonly count: number;
   /** One number in shared memory: how many seeds were taken. To end the work, set it to `count`. */
@@ -28,22 +25,11 @@ export interface Share {
   readonly isHealthy: boolean;
 }
 
-/** What a thread found since it last told. */
-export interface Progress {
-  readonly tally: Tally;
-  /** It waits for another share. */
-  readonly isDone: boolean;
-}
-
 /** After so many seeds a thread tells how far it is. */
 const tellEvery = 100;
 
-const port = parentPort!;
-setTraps();
-Error.stackTraceLimit = 4;
-for await (const [share] of on(port, 'message')) await work(share as Share);
-
-async function work(share: Share): Promise<void> {
+/** Runs this thread's part of the seeds. Resolves to what it has found since it last called `tell`. */
+export async function runShare(share: SeedShare, tell: (tally: Tally) => void): Promise<Tally> {
   const options = optionsOf(share);
   const take = (): number => Atomics.add(share.taken, 0, 1);
   let tally = emptyTally();
@@ -56,13 +42,13 @@ async function work(share: Share): Promise<void> {
     }
     if (tally.failures.length > 0 && share.endsAtFailure) Atomics.store(share.taken, 0, share.count);
     if (tally.seeds < tellEvery) continue;
-    port.postMessage({ tally, isDone: false } satisfies Progress);
+    tell(tally);
     tally = emptyTally();
   }
-  port.postMessage({ tally, isDone: true } satisfies Progress);
+  return tally;
 }
 
-function optionsOf({ bug, isHealthy, forgets, pools, interrupted }: Share): SeedOptions {
+function optionsOf({ bug, isHealthy, forgets, pools, interrupted }: SeedShare): SeedOptions {
   return {
     ...(bug === undefined ? {} : plantedBugs[bug]!.options),
     ...(isHealthy

@@ -1,0 +1,17 @@
+import type { Canvas } from './canvas/canvas.ts';
+import type { OrdersTried } from './order-share.ts';
+import { inThread, newCounter } from './world-threads.ts';
+
+/** Runs a canvas in every order with at most two preemptions, in two threads. */
+export async function tryEveryOrder(canvas: Canvas): Promise<OrdersTried> {
+  const share = { canvas, taken: newCounter() };
+  const whole = { orders: 0, violations: [] as string[] };
+  const work = async (): Promise<void> => {
+    for await (const { orders, violations } of inThread(share)) {
+      whole.orders += orders;
+      whole.violations.push(...violations);
+    }
+  };
+  await Promise.all([work(), work()]);
+  return whole;
+}

@@ -1,0 +1,26 @@
+import { on } from 'node:events';
+import { parentPort } from 'node:worker_threads';
+import { setTraps } from './kernel/traps.ts';
+import { tryOrders, type OrderShare, type OrdersTried } from './order-share.ts';
+import type { Tally } from './report.ts';
+import { runShare, type SeedShare } from './seed-share.ts';
+
+export type Job = SeedShare | OrderShare;
+
+export interface Told<J extends Job = Job> {
+  /** What the thread has found since it last told. */
+  readonly found: J extends OrderShare ? OrdersTried : Tally;
+  /** It waits for another job. */
+  readonly isDone: boolean;
+}
+
+const port = parentPort!;
+const tell = (told: Told): void => port.postMessage(told);
+
+setTraps();
+Error.stackTraceLimit = 4;
+for await (const [job] of on(port, 'message') as AsyncIterable<[Job]>) {
+  const found =
+    'canvas' in job ? await tryOrders(job) : await runShare(job, (part) => tell({ found: part, isDone: false }));
+  tell({ found, isDone: true });
+}

@@ -1,0 +1,36 @@
+import { on } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import type { Job, Told } from './world-thread.ts';
+
+/**
+ * Threads that have done their job. They are used again, because a new one takes a second to load the code, and
+ * thousands of worlds until V8 has compiled it. They do not keep the process alive.
+ */
+const idle: Worker[] = [];
+
+/** One number in shared memory, by which threads divide a job: how many of its parts are taken. */
+export function newCounter(): Int32Array {
+  return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+}
+
+/** Does a job in a thread in which real time and chance are trapped. Gives what the thread finds, as it comes. */
+export async function* inThread<J extends Job>(job: J): AsyncGenerator<Told<J>['found']> {
+  const worker = idle.pop() ?? newThread();
+  worker.ref();
+  worker.postMessage(job);
+  for await (const [told] of on(worker, 'message', { close: ['exit'] })) {
+    const { found, isDone } = told as Told<J>;
+    yield found;
+    if (!isDone) continue;
+    worker.unref();
+    idle.push(worker);
+    return;
+  }
+  throw new Error('a thread ended before its job did');
+}
+
+function newThread(): Worker {
+  // Most of what a world allocates dies with it. In a young generation of this size, little of it is ever copied.
+  const resourceLimits = { maxYoungGenerationSizeMb: 192 };
+  return new Worker(new URL('./world-thread.ts', import.meta.url), { resourceLimits });
+}
