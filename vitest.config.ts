@@ -36,6 +36,7 @@ export default defineConfig({
       suite('simulation', inOneProcess),
       suite('integration', {
         ...inOneProcess,
+        globalSetup: ['test/support/bundled-worker.ts'],
         setupFiles: ['test/support/between-files.ts'],
         env: { PYTHONPATH: pythonStart },
       }),

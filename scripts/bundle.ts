@@ -1,25 +1,15 @@
-import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { basename, join, relative, resolve } from 'node:path';
-import { build, type BuildOptions, type Metafile } from 'esbuild';
+import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import type { Metafile } from 'esbuild';
 import { durationText, ROOT } from './command.ts';
-import { esmBanner } from './esm-banner.ts';
 import { nodeNotice, noticeOf, packageFolderOf, readLicense } from './licenses.ts';
 import { bundlePage } from './page-bundle.ts';
+import { bundleProgram, workerEntries } from './program-bundle.ts';
 
 /** The folder from which images are built. The first argument can name another one. */
 const target = resolve(ROOT, process.argv[2] ?? 'dist');
 
 type Program = { readonly folder: string; readonly entries: Readonly<Record<string, string>> };
-
-/** Threads start from files of their own, so each `…-thread.ts` becomes a file beside the worker's main program. */
-function workerEntries(): Record<string, string> {
-  const threads = readdirSync(join(ROOT, 'worker-image'), { recursive: true, encoding: 'utf8' }).filter((path) =>
-    path.endsWith('-thread.ts'),
-  );
-  return Object.fromEntries(
-    ['main.ts', ...threads].map((path) => [basename(path, '.ts'), join(ROOT, 'worker-image', path)]),
-  );
-}
 
 /** Two programs of one image. */
 const operatorEntries = {
@@ -34,25 +24,10 @@ const programs: readonly Program[] = [
   { folder: 'dashboard', entries: { main: join(ROOT, 'dashboard/server/main.ts') } },
 ];
 
-const options: BuildOptions = {
-  absWorkingDir: ROOT,
-  bundle: true,
-  platform: 'node',
-  target: 'node24',
-  format: 'esm',
-  outExtension: { '.js': '.mjs' },
-  banner: { js: esmBanner },
-  sourcemap: 'linked',
-  sourcesContent: false,
-  legalComments: 'none',
-  metafile: true,
-  logLevel: 'warning',
-};
-
 async function bundle({ folder, entries }: Program): Promise<Metafile> {
   const outdir = join(target, folder);
   rmSync(outdir, { recursive: true, force: true });
-  const { metafile } = await build({ ...options, entryPoints: { ...entries }, outdir, metafile: true });
+  const metafile = await bundleProgram(entries, outdir);
   for (const name of Object.keys(entries)) {
     const size = statSync(join(outdir, `${name}.mjs`)).size;
     console.log(`  ${join(relative(ROOT, outdir), name)}.mjs  ${(size / 1024).toFixed(0)} KiB`);

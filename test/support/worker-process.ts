@@ -10,7 +10,7 @@ export interface WorkerOptions {
   readonly concurrency?: number;
   readonly podUid?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** The program to run. Default: the worker from the sources. */
+  /** The program to run. Default: this checkout's worker. */
   readonly main?: string;
 }
 
@@ -23,7 +23,10 @@ export interface WorkerProcess {
   stop(signal: NodeJS.Signals): Promise<number | null>;
 }
 
-const ownMain = new URL('../../worker-image/main.ts', import.meta.url).pathname;
+/** The variable that holds the path of the worker as the image has it, if a suite has made it. */
+export const BUNDLED_WORKER = 'ARPEGGIO_TEST_WORKER';
+
+const ownMain = process.env[BUNDLED_WORKER] ?? new URL('../../worker-image/main.ts', import.meta.url).pathname;
 
 /** Starts a worker and resolves when it is connected. */
 export async function startWorker(options: WorkerOptions): Promise<WorkerProcess> {

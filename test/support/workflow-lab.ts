@@ -60,7 +60,7 @@ export interface LabOnRedis {
 
 /**
  * Starts everything except the operator, which each test starts itself. TaskQueue `default` has the worker, `nobody`
- * has none. `main` is the program of the worker; default: the one from the sources.
+ * has none. `main` is the program of the worker; default: this checkout's.
  */
 export async function openWorkflowLab(name: string, main?: string): Promise<WorkflowLab> {
   const redis = await startRedis({ appendOnly: true });

@@ -1,0 +1,35 @@
+import { readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { build, type BuildOptions, type Metafile } from 'esbuild';
+import { ROOT } from './command.ts';
+import { esmBanner } from './esm-banner.ts';
+
+const options: BuildOptions = {
+  absWorkingDir: ROOT,
+  bundle: true,
+  platform: 'node',
+  target: 'node24',
+  format: 'esm',
+  outExtension: { '.js': '.mjs' },
+  banner: { js: esmBanner },
+  sourcemap: 'linked',
+  sourcesContent: false,
+  legalComments: 'none',
+  logLevel: 'warning',
+};
+
+/** Makes a file `NAME.mjs` of each entry, as the images have it. */
+export async function bundleProgram(entries: Readonly<Record<string, string>>, outdir: string): Promise<Metafile> {
+  const { metafile } = await build({ ...options, entryPoints: { ...entries }, outdir, metafile: true });
+  return metafile;
+}
+
+/** Threads start from files of their own, so each `…-thread.ts` becomes a file beside the worker's main program. */
+export function workerEntries(): Record<string, string> {
+  const threads = readdirSync(join(ROOT, 'worker-image'), { recursive: true, encoding: 'utf8' }).filter((path) =>
+    path.endsWith('-thread.ts'),
+  );
+  return Object.fromEntries(
+    ['main.ts', ...threads].map((path) => [basename(path, '.ts'), join(ROOT, 'worker-image', path)]),
+  );
+}
