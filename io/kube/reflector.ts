@@ -4,11 +4,11 @@ import type { Timers } from '#core/base/timers.ts';
 import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
 import { processTimers, rest } from '../process-timers.ts';
 import type { KubeClient } from './client.ts';
+import { ExpectedObjects } from './expected-objects.ts';
 import { isKubeError } from './kube-error.ts';
 import { listObjects, type ListScope, type ObjectList } from './list.ts';
 import { keyOf, type KubeObject } from './object.ts';
 import { type Change, ObjectStore } from './object-store.ts';
-import { UnreportedObjects } from './unreported-objects.ts';
 import { WatchLag } from './watch-lag.ts';
 import { watchSilence } from './watch-silence.ts';
 import { watchObjects, type WatchEvent } from './watch.ts';
@@ -41,11 +41,12 @@ const backoff = { baseMs: 100, capMs: 5_000 };
  * listener throws, the error is logged and the other listeners are not affected.
  */
 export class Reflector<T extends KubeObject> {
+  /** For new objects. `adopt` would pass them over, because it cannot tell new from deleted. */
+  readonly expected: ExpectedObjects<T>;
   readonly #options: ReflectorOptions<T>;
   readonly #timers: Timers;
   readonly #store: ObjectStore<T>;
   readonly #lag: WatchLag;
-  readonly #unreported = new UnreportedObjects<T>();
   readonly #listeners = new Set<(change: Change<T>) => void>();
   readonly #unsynced = new Set<string | undefined>();
   readonly #synced = Promise.withResolvers<undefined>();
@@ -54,6 +55,7 @@ export class Reflector<T extends KubeObject> {
     this.#options = options;
     this.#timers = options.timers ?? processTimers;
     this.#store = new ObjectStore<T>(options.indexKeysOf);
+    this.expected = new ExpectedObjects(this.#store);
     const report = (seconds: number): void => options.telemetry?.watchLagged(options.scope.resource.plural, seconds);
     this.#lag = new WatchLag(() => this.#timers.nowMs(), report);
     for (const namespace of scopesOf(options.namespaces)) this.#unsynced.add(namespace);
@@ -101,16 +103,6 @@ export class Reflector<T extends KubeObject> {
     this.#listeners.add(listener);
     for (const object of this.list()) this.#tell([{ key: keyOf(object), object }], listener);
     return () => this.#listeners.delete(listener);
-  }
-
-  /** Remembers an object that we created. `adopt` would pass it over, because it cannot tell new from deleted. */
-  expect(object: T): void {
-    this.#unreported.add(this.#refined(object));
-  }
-
-  /** The objects given to `expect` that this copy does not know of yet. */
-  expected(): T[] {
-    return this.#unreported.list().filter((each) => this.get(keyOf(each))?.metadata.uid !== each.metadata.uid);
   }
 
   /** Stores the response to our own change of a known object, so that the next read of this copy includes it. */
@@ -176,7 +168,7 @@ export class Reflector<T extends KubeObject> {
 
   #reached(namespace: string | undefined, version: string | undefined): void {
     this.#lag.reached(namespace, version);
-    this.#unreported.reached(namespace, version);
+    this.expected.reached(namespace, version);
   }
 
   #take(event: WatchEvent<T>, position: Position): void {

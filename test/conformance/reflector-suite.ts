@@ -88,19 +88,24 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
     });
 
     test('expects what was created unheard, until it knows better', async () => {
-      const expected = (): readonly string[] => reflector.expected().map(({ metadata }) => metadata.name);
+      const expected = (): readonly string[] => reflector.expected.list().map(({ metadata }) => metadata.name);
+      const gone: string[] = [];
+      reflector.expected.subscribe(({ metadata }) => gone.push(metadata.name));
       const late = await create('reported-and-gone');
       await untilKnown('reported-and-gone');
       await remove('reported-and-gone');
       await untilGone('reported-and-gone');
-      world.network.mute();
-      for (const made of [late, await create('stays'), await create('goes')]) reflector.expect(made);
+      world.network.failing(true);
+      world.network.cut();
+      const stays = await create('stays');
+      for (const made of [late, stays, { ...stays }, await create('goes')]) reflector.expected.add(made);
       await remove('goes');
       expect(expected()).toEqual(['stays', 'goes']);
       world.network.forgetPast();
-      await breakDown();
+      world.network.failing(false);
       await untilKnown('stays');
       expect(expected()).toEqual([]);
+      expect(gone).toEqual(['reported-and-gone', 'goes']);
     });
 
     test('goes on after the server asked to be left alone, and not before', async () => {

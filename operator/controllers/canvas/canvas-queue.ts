@@ -10,6 +10,7 @@ import { isLive } from '../workflow/workflow-settings.ts';
 import { CanvasPortsRegistry } from './canvas-ports.ts';
 import { sentCanvasOf } from './canvas-workflow.ts';
 import { deleteSurplus } from './delete-surplus.ts';
+import { knownWorkflows } from './known-workflows.ts';
 import { takeCanvases } from './take-canvas.ts';
 
 /** How many messages of a queue are taken at once. */
@@ -21,6 +22,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
   const { reflectors, connections, depths } = deps;
   const ports = new CanvasPortsRegistry(connections);
   const made = new Set<string>();
+  const allWorkflows = knownWorkflows(reflectors.workflows);
   const stops: (() => void)[] = [];
   return {
     controller: {
@@ -32,8 +34,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
         const open = ports.get({ namespace, name: queue.spec.connection });
         const maxRunning = mostRunning(queue);
         await deleteSurplus(queue, madeOf(queue, reflectors.workflows.list()), deps);
-        // The watch may be far behind, and those that it has not reported yet run all the same.
-        const sent = madeOf(queue, [...reflectors.workflows.list(), ...reflectors.workflows.expected()]);
+        const sent = madeOf(queue, await allWorkflows());
         let running = sent.filter(isRunning).length;
         const most = Math.min(maxRunning, running + limits.runningCanvases - sent.filter(isLive).length);
         while (open !== undefined && running < most && !signal.aborted) {
@@ -43,8 +44,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
           running += taken.filter((each) => each === 'Workflow').length;
           if (taken.includes('Waits')) return { requeueAfterMs: lookAgainMs };
         }
-        // One that is deleted before the watch has reported it may make room without any event.
-        return madeOf(queue, reflectors.workflows.expected()).length > 0 ? { requeueAfterMs: lookAgainMs } : undefined;
+        return undefined;
       },
     },
     concurrency: 8,
@@ -80,6 +80,10 @@ function lookAgain(queue: TaskQueue, { depths }: ControllerDeps): Requeue | unde
 /** A queue is looked at when it or its connection changes, and when a Workflow of it makes room for another. */
 function wakes({ reflectors, connections }: ControllerDeps, running: RunningController): readonly (() => void)[] {
   const { taskQueues, workflows } = reflectors;
+  const wakeQueueOf = (workflow: Workflow): void => {
+    const canvas = sentCanvasOf(workflow);
+    if (canvas !== undefined) running.enqueue(`${workflow.metadata.namespace}/${canvas.queue}`);
+  };
   return [
     taskQueues.subscribe(({ key, object, previous }) => {
       if (object?.metadata.generation !== previous?.metadata.generation) running.enqueue(key);
@@ -88,15 +92,10 @@ function wakes({ reflectors, connections }: ControllerDeps, running: RunningCont
       for (const queue of queuesOf(reflectors, ref)) if (takesCanvases(queue)) running.enqueue(keyOf(queue));
     }),
     workflows.subscribe(({ object, previous }) => {
-      const canvas = previous === undefined ? undefined : sentCanvasOf(previous);
-      if (
-        canvas !== undefined &&
-        previous !== undefined &&
-        isRunning(previous) &&
-        (object === undefined || !isRunning(object))
-      )
-        running.enqueue(`${previous.metadata.namespace}/${canvas.queue}`);
+      if (previous !== undefined && isRunning(previous) && (object === undefined || !isRunning(object)))
+        wakeQueueOf(previous);
     }),
+    workflows.expected.subscribe(wakeQueueOf),
   ];
 }
 

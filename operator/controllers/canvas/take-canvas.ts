@@ -80,7 +80,7 @@ async function create({ id, wanted, notes }: Wanted, { queue, deps }: Place): Pr
   const { client, reflectors, events } = deps;
   try {
     const created = await createObject<Workflow>(client, resources.workflows, wanted);
-    reflectors.workflows.expect(created);
+    reflectors.workflows.expected.add(created);
     for (const note of notes)
       events.recordEvent({
         ...{ resource: resources.workflows, regarding: created, type: 'Warning', action: 'Create' },
@@ -101,7 +101,7 @@ async function takenName(id: string, { queue, deps }: Place): Promise<CanvasEnd 
   if (found === undefined) throw new Error(`Workflow ${name.name} was there and is gone; trying again`);
   if (sentCanvasOf(found)?.taskId !== id)
     return canvasFailure(`somebody else made a Workflow named ${name.name}; delete it and send the canvas again`);
-  deps.reflectors.workflows.expect(found);
+  deps.reflectors.workflows.expected.add(found);
   return undefined;
 }
 
