@@ -8,5 +8,6 @@ await endLeftovers();
 
 afterAll(async () => {
   const faults = await endLeftovers();
-  if (faults.length > 0) throw new Error(`this file has not stopped ${faults.join(', ')}: call stop() in afterAll`);
+  if (faults.length > 0)
+    throw new Error(`this file has not stopped ${faults.join(', ')}: call stop() on each before the file ends`);
 });

@@ -1,3 +1,5 @@
+import { errorText } from '#core/base/error-text.ts';
+
 /** Something that a test has started. */
 export interface Leftover {
   readonly end: () => unknown;
@@ -17,6 +19,13 @@ export function endWithFile(leftover: Leftover): () => void {
 export async function endLeftovers(): Promise<readonly string[]> {
   const left = [...running].toReversed();
   running.clear();
-  for (const { end } of left) await end();
-  return left.flatMap(({ fault }) => fault ?? []);
+  const faults = left.flatMap(({ fault }) => fault ?? []);
+  for (const { end } of left) {
+    try {
+      await end();
+    } catch (error) {
+      faults.push(`something that cannot be stopped (${errorText(error)})`);
+    }
+  }
+  return faults;
 }

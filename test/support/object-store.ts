@@ -7,6 +7,7 @@ import { freePort } from '../../tools/cluster/free-port.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import type { TestCertificate } from './certificate.ts';
 import { condaPackages } from './conda-packages.ts';
+import { endWithFile } from './leftovers.ts';
 
 /** A server of S3's protocol on the loopback address, with one bucket. */
 export interface ObjectStore {
@@ -61,6 +62,7 @@ export async function startObjectStore(certificate?: TestCertificate): Promise<O
   child.stderr.on('data', (text: Buffer) => said.push(text.toString('utf8')));
   const onExit = (): void => void child.kill('SIGKILL');
   process.once('exit', onExit);
+  child.once('exit', endWithFile({ end: onExit }));
   const endpoint = `${certificate === undefined ? 'http' : 'https'}://127.0.0.1:${port}`;
   await until('the object store answers', 60_000, async () => {
     if (child.exitCode !== null) throw new Error(`minio has ended: ${said.join('').slice(-800)}`);

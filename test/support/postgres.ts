@@ -7,6 +7,7 @@ import { getuid } from 'node:process';
 import { freePort } from '../../tools/cluster/free-port.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { condaPackages } from './conda-packages.ts';
+import { endWithFile } from './leftovers.ts';
 
 /** A PostgreSQL on the loopback address, with an empty database. */
 export interface RunningPostgres {
@@ -46,6 +47,7 @@ export async function startPostgres(): Promise<RunningPostgres> {
   server.stderr.on('data', (text: Buffer) => said.push(text.toString('utf8')));
   const onExit = (): void => void server.kill('SIGKILL');
   process.once('exit', onExit);
+  server.once('exit', endWithFile({ end: onExit }));
   await until('PostgreSQL takes connections', 60_000, () => {
     if (server.exitCode !== null) throw new Error(`postgres has ended: ${said.join('').slice(-800)}`);
     return Promise.resolve(said.join('').includes('ready to accept connections'));

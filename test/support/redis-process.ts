@@ -5,6 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../../tools/cluster/free-port.ts';
+import { endWithFile } from './leftovers.ts';
 import { FOR_TESTS, type RedisOptions, type RunningRedis } from './running-redis.ts';
 
 const READY_WITHIN_MS = 120_000;
@@ -64,6 +65,7 @@ function spawnBound(command: string, args: readonly string[]): ChildProcess {
     : spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'] });
   const onExit = (): void => void child.kill('SIGKILL');
   process.once('exit', onExit);
+  child.once('exit', endWithFile({ end: onExit }));
   child.once('exit', () => process.removeListener('exit', onExit));
   return child;
 }
