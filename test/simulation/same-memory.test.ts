@@ -6,3 +6,9 @@ test('callbacks that wait in an outbox while Redis loses their run may have the 
   expect(JSON.stringify(struck), 'this seed no longer draws the loss').toContain('RunLost');
   expect(violation).toBeUndefined();
 });
+
+test('a leader may show the end that it saw, while a second one runs the lost run again', async () => {
+  const { violation, struck } = await runSeed(21_548, {});
+  expect(JSON.stringify(struck), 'this seed no longer draws both faults').toMatch(/TwoLeaders.*ValuesLost/);
+  expect(violation).toBeUndefined();
+});

@@ -84,11 +84,18 @@ export class EndJudge {
     const run = this.#world.oracle.keyOf(workflow.uid);
     const held = run === undefined ? undefined : await this.#world.home.data.runs.read(run);
     const isWhole = held === undefined || !this.#mayBeAnother(workflow, held) || isStillWhole(workflow, held);
-    const stored = isWhole ? held : (workflow.storedAtEnd ?? held);
+    const stored = isWhole ? held : this.#whenShown(workflow, held);
     if (run === undefined || stored === undefined || this.#isUnbegun(workflow, stored)) return undefined;
     // An operator goes on with what it remembers.
     const kept = this.#struck(['ValuesLost']) ? new Map([...workflow.keptEver, ...stored.kept]) : stored.kept;
     return { run, stored: { ...stored, kept } };
+  }
+
+  /** If a second leader was still running it again after a loss, the end that was shown is the one before the loss. */
+  #whenShown(workflow: WorkflowCase, held: StoredRun): StoredRun {
+    const stored = workflow.storedAtEnd ?? held;
+    const isRunAgain = this.#struck(['TwoLeaders']) && stageOf(workflow, stored) !== 'Ended';
+    return isRunAgain ? (workflow.endedBeforeLoss ?? stored) : stored;
   }
 
   /** Begun by an operator that did not know yet of its end without a beginning: it sends nothing before status tells of the run. */
