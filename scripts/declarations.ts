@@ -48,7 +48,7 @@ function sourceOf(name: string, from: string): string | undefined {
   throw new Error(`${from}: its types come from ${name}, which users of the package do not have`);
 }
 
-/** Makes one file of declarations at a time. Users need few of them, and to make all would take four times as long. */
+/** Makes one file of declarations at a time. Users need few of them, and to make all doubles the time of packing. */
 function emitterOf(entries: readonly string[]): (path: string) => string | undefined {
   const { config } = ts.readConfigFile(join(ROOT, 'tsconfig.json'), (path) => ts.sys.readFile(path)) as {
     config: { compilerOptions: object };

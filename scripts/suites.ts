@@ -24,7 +24,7 @@ export type Stage = readonly Lane[];
 /**
  * In the first stage, what only computes uses the time in which the cluster waits. The fast suites, which find most
  * faults, come first in their lane. In the second, files wait for servers or clocks, so many of them run at once. Among
- * all their processes the simulation would lose the processor's caches all the time, and need 50% more processor time.
+ * all their processes the simulation needs 50% more processor time.
  */
 const STAGES: readonly Stage[] = [
   [

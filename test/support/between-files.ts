@@ -3,7 +3,7 @@ import { endLeftovers } from './leftovers.ts';
 
 /** Vitest runs this before each file of the integration suite, whose files share processes. */
 
-// If a hook of the file before has failed, Vitest has left out the hook below.
+// If a hook of the file before has failed, the hook below may not have run.
 await endLeftovers();
 
 afterAll(async () => {

@@ -1,10 +1,10 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../../tools/cluster/free-port.ts';
+import { boundToParent } from './bound-process.ts';
 import { endWithFile } from './leftovers.ts';
 import { FOR_TESTS, type RedisOptions, type RunningRedis } from './running-redis.ts';
 
@@ -59,10 +59,8 @@ async function launch(port: number, folder: string, options: RedisOptions): Prom
  * does.
  */
 function spawnBound(command: string, args: readonly string[]): ChildProcess {
-  const bound = existsSync('/usr/bin/setpriv');
-  const child = bound
-    ? spawn('/usr/bin/setpriv', ['--pdeathsig', 'KILL', command, ...args], { stdio: ['ignore', 'pipe', 'pipe'] })
-    : spawn(command, args, { stdio: ['ignore', 'pipe', 'pipe'] });
+  const [program, ...words] = boundToParent([command, ...args]);
+  const child = spawn(program, words, { stdio: ['ignore', 'pipe', 'pipe'] });
   const onExit = (): void => void child.kill('SIGKILL');
   process.once('exit', onExit);
   child.once('exit', endWithFile({ end: onExit }));
