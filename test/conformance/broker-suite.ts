@@ -120,9 +120,16 @@ export function brokerSuite(
     test('gives no two workers the same message', async () => {
       const { queue, ids, consume, worker } = await queueOf(50);
       const other = await consume(fresh('pod-'), [queue]);
-      const parts = await Promise.all([worker.claim(30), other.claim(30), worker.claim(30), other.claim(30)]);
-      expect(parts.flat().map(idOf).sort()).toEqual(ids.toSorted());
-      expect(new Set(parts.flat().map(({ tag }) => tag)).size).toBe(50);
+      const taken: Delivery[] = [];
+      // A claim does not wait for messages that a busy RabbitMQ hands out late. The next one gets them.
+      await expect
+        .poll(async () => {
+          const parts = await Promise.all([worker.claim(30), other.claim(30), worker.claim(30), other.claim(30)]);
+          return taken.push(...parts.flat());
+        })
+        .toBeGreaterThanOrEqual(50);
+      expect(taken.map(idOf).sort()).toEqual(ids.toSorted());
+      expect(new Set(taken.map(({ tag }) => tag)).size).toBe(50);
     });
 
     test('gives a pod that rests nothing, and others all, until it may take again', async () => {

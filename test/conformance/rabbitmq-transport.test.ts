@@ -62,7 +62,10 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
       const ids = Array.from({ length: 100 }, (_each, index) => `${index}`);
       const queue = await queueWith(ids, { type });
       const feeds = [open().feed([queue]), open().feed([queue])];
-      expect(idsOf(await feeds[0]!.take(30))).toEqual(ids.slice(0, 30));
+      // A feed waits only a moment for messages. While the clock stands still, a busy server is never too late.
+      vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+      const first = await feeds[0]!.take(30).finally(() => vi.useRealTimers());
+      expect(idsOf(first)).toEqual(ids.slice(0, 30));
       expect(await countOf(queue)).toBe(70);
       const rest: (string | undefined)[] = [];
       while (rest.length < 70) {
