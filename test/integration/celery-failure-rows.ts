@@ -87,6 +87,12 @@ const others: readonly Row[] = [
     calls: ['t0[]', 't0[]', 't0[]', 't0[]', 't1[3]'],
   },
   {
+    row: '4.8 a success counts although the RETRY of the run before it is stored later',
+    spec: { chain: [task('overtaken', 't0'), canvasOf('t1')] },
+    result: 't1',
+    calls: ['t0[]', 't1["at last"]'],
+  },
+  {
     row: '4.8 autoretry_for retries after the exceptions it names',
     spec: task('autoretry', 't0', { failures: 2 }),
     result: 'at last',

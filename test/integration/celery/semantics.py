@@ -42,6 +42,17 @@ def retries(self, *args, at, failures):
     return self.request.retries
 
 
+@app.task(name="overtaken", bind=True)
+def overtaken(self, *args, at):
+    """Stores what a busy worker may store: the success of a second run, and then the RETRY of the first."""
+    note(at, args=args)
+    backend, id = self.backend, self.request.id
+    backend.store_result(id, "at last", "SUCCESS")
+    late = {**backend.get_task_meta(id), "status": "RETRY", "result": backend.prepare_exception(ValueError("not yet"))}
+    backend.set(backend.get_key_for_task(id), backend.encode(late))
+    raise Ignore()
+
+
 @app.task(name="retries_with", bind=True, max_retries=1)
 def retries_with(self, *args, at):
     note(at, args=args)
