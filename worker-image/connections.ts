@@ -4,7 +4,7 @@ import { isSameServer, serverText, type RedisAddress } from '#core/resources/red
 import type { Consumer } from '#io/brokers/broker.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openConsumer, type WorkerBroker } from '#io/brokers/open-consumer.ts';
-import type { ResultsPlace } from '#io/brokers/redis/redis-consumer.ts';
+import type { ResultsPlace } from '#io/brokers/redis/redis-settlements.ts';
 import { askWhereKnown } from '#io/brokers/redis/unknown-tasks.ts';
 import type { AskWhereKnown } from '#io/brokers/task-places.ts';
 import { systemClock } from '#io/system-clock.ts';

@@ -44,6 +44,8 @@ export interface Settlement {
   readonly publications: readonly Publication[];
   readonly results: readonly ResultWrite[];
   readonly deadLetters: readonly DeadLetter[];
+  /** The publications are the task's next run. So the results come before them, or they might replace that run's. */
+  readonly isRetry?: boolean;
   /** The message to release. If undefined, it stays with the worker. */
   readonly tag: string | undefined;
 }

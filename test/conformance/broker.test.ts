@@ -5,7 +5,8 @@ import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
-import { openRedisConsumer, type ResultsPlace } from '#io/brokers/redis/redis-consumer.ts';
+import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
+import type { ResultsPlace } from '#io/brokers/redis/redis-settlements.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { readBrokerDepths } from '#io/brokers/redis/read-depths.ts';
@@ -14,6 +15,7 @@ import { systemClock } from '#io/system-clock.ts';
 import { Settler } from '#worker/runtime/settler.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { brokerSuite, type BrokerUnderTest } from './broker-suite.ts';
+import { retrySuite } from './retry-suite.ts';
 import { suspectsSuite } from './suspects-suite.ts';
 import { trafficSuite } from './traffic-suite.ts';
 
@@ -62,6 +64,7 @@ trafficSuite('the rules of queues in Redis', () => onRedis('team:', 1, 'same ser
 brokerSuite('the broker in Redis, results in another database', () => onRedis('', 1, 'same server'));
 brokerSuite('the broker in Redis, results elsewhere', () => onRedis('', 2, 'elsewhere'));
 brokerSuite('the broker in Redis under a prefix', () => onRedis('team:', 0, 'same server'));
+retrySuite(client);
 
 describe("kombu's books", () => {
   async function worker(queue: string) {

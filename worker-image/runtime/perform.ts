@@ -50,12 +50,13 @@ async function expectMembers({ chords }: Leavings, ports: PerformPorts): Promise
   }
 }
 
-export function settlementOf(delivery: Delivery, { publish, store, deadLetter }: Leavings): Settlement {
+export function settlementOf(delivery: Delivery, { publish, store, deadLetter, ended }: Leavings): Settlement {
   return {
     publications: publish.map(publicationOf),
     results: store.map(writeOf),
     deadLetters: deadLetter === undefined ? [] : [{ queue: delivery.queue, text: delivery.text, ...deadLetter }],
     tag: delivery.tag,
+    ...(ended?.status === 'RETRY' ? { isRetry: true } : {}),
   };
 }
 

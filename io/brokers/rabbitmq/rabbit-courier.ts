@@ -1,4 +1,4 @@
-import type { Courier } from '../redis/redis-consumer.ts';
+import type { Courier } from '../redis/redis-settlements.ts';
 import { SureSender } from './sure-sender.ts';
 import { WishedQueues, type WishedQueuesPorts } from './wished-queues.ts';
 

@@ -2,8 +2,7 @@ import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { isCleared } from '#core/celery/suspicion.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import type { ResultStore } from '../../results/result-store.ts';
-import type { Consumer, ControlAnswer, Delivery, Publication, Settlement } from '../broker.ts';
+import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { parseTag } from '../delivery-tag.ts';
 import { messagePriority } from '../message-text.ts';
@@ -11,19 +10,13 @@ import { answered } from './answered.ts';
 import { nothingClaimed, RedisClaims, type Left } from './redis-claims.ts';
 import { QueueLists } from './queue-lists.ts';
 import { RedisControl, type RedisControlOptions } from './redis-control.ts';
+import { RedisSettlements, type Courier, type ResultsPlace } from './redis-settlements.ts';
 import { RedisWake } from './redis-wake.ts';
 import { heldText } from './restoration.ts';
-import { clearScript, handBackScript, settleScript } from './scripts.ts';
-import { notStored, nowhere, onlyKept, settlementArguments, type ScriptPlace } from './settlement-call.ts';
+import { clearScript, handBackScript } from './scripts.ts';
 
-const settleAll = redisScript(settleScript);
 const handBackAll = redisScript(handBackScript);
 const clearSuspects = redisScript(clearScript);
-
-/** Where results are stored: in a database of the broker's server, or on another server. */
-export type ResultsPlace =
-  | { readonly db: number; readonly prefix: string; readonly expiresSeconds: number }
-  | { readonly store: ResultStore };
 
 export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSubscriber'> {
   /** Opens one more client for a blocking call or a subscription. */
@@ -36,14 +29,6 @@ export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSub
   readonly results: ResultsPlace;
   /** Set if another broker carries the messages. Redis then has only those that were returned. */
   readonly courier?: Courier;
-}
-
-/** A RabbitMQ as the consumer uses it. */
-export interface Courier {
-  /** Returns the messages that go to Redis instead. If it throws `BrokerUnavailable`, it gets the same again. */
-  readonly send: (publications: readonly Publication[]) => Promise<ReadonlySet<object>>;
-  /** Whether this worker has the courier's message with this tag. */
-  readonly hasTag: (tag: string) => boolean;
 }
 
 export interface RedisConsumer extends Consumer {
@@ -72,8 +57,7 @@ class ConsumerOnRedis implements RedisConsumer {
   readonly #lists: QueueLists;
   #wake: RedisWake;
   readonly #control: RedisControl;
-  /** Publications that were sent before an error. They are not sent again when their settlement is repeated. */
-  readonly #sent = new WeakSet<Publication>();
+  readonly #settlements: RedisSettlements;
   readonly #claims: RedisClaims;
   /** The tags of claimed messages that are neither finished nor handed back. For suspects with their death. */
   readonly #held = new Map<string, string | undefined>();
@@ -92,6 +76,7 @@ class ConsumerOnRedis implements RedisConsumer {
     this.incarnation = incarnation;
     this.#lists = lists;
     this.#claims = new RedisClaims({ ...options, keys: this.#keys, lists, incarnation });
+    this.#settlements = new RedisSettlements({ ...options, keys: this.#keys, lists });
     options.client.on('ready', () => (this.#isUnsure = true));
     this.#control = new RedisControl({ ...options, openSubscriber: options.openBlocking });
     this.#wake = this.#watch(options.queues);
@@ -130,7 +115,7 @@ class ConsumerOnRedis implements RedisConsumer {
   }
 
   async settle(batch: readonly Settlement[]): Promise<void> {
-    await this.#settle(batch);
+    await this.#settlements.perform(batch);
     const deaths: string[] = [];
     for (const { tag, publications } of batch) {
       if (tag === undefined) continue;
@@ -145,28 +130,6 @@ class ConsumerOnRedis implements RedisConsumer {
   /** Clears suspects that did not kill the worker. If this fails, they remain suspects for a day at most. */
   async #clear(deaths: readonly string[]): Promise<void> {
     await clearSuspects.run(this.#options.client, [this.#keys.deaths], deaths).catch(() => undefined);
-  }
-
-  async #settle(given: readonly Settlement[]): Promise<void> {
-    const { results, courier } = this.#options;
-    const kept = await courier?.send(given.flatMap(({ publications }) => publications));
-    const batch = kept === undefined ? given : given.map((each) => onlyKept(each, kept));
-    if ('db' in results) return this.#call(batch, { ...results, isHere: true });
-    const writes = batch.flatMap((each) => [...each.results]);
-    const unsent = batch.map((each) => ({
-      ...each,
-      publications: each.publications.filter((one) => !this.#sent.has(one)),
-    }));
-    if (writes.length === 0) return this.#call(unsent, nowhere);
-    // Publications first and the release last, in Celery's order. After a crash in between, the task runs again.
-    const toSend = unsent.flatMap(({ publications }) => publications);
-    await this.#call([{ publications: toSend, results: [], deadLetters: [], tag: undefined }], nowhere);
-    for (const each of toSend) this.#sent.add(each);
-    await results.store.store(writes).catch(notStored);
-    await this.#call(
-      batch.map((each) => ({ ...each, publications: [] })),
-      nowhere,
-    );
   }
 
   async handBack(deliveries: readonly Delivery[]): Promise<void> {
@@ -232,12 +195,5 @@ class ConsumerOnRedis implements RedisConsumer {
       const entry = entries[index];
       return entry == null ? [] : [{ tag, queue, text: heldText(entry) }];
     });
-  }
-
-  async #call(batch: readonly Settlement[], place: ScriptPlace): Promise<void> {
-    const { client, db } = this.#options;
-    const args = settlementArguments(batch, place, { keys: this.#keys, lists: this.#lists, db });
-    if (args === undefined) return;
-    await answered(settleAll.run(client, [this.#keys.unacked, this.#keys.unackedIndex], args));
   }
 }

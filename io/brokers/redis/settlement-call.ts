@@ -16,7 +16,7 @@ export interface ScriptPlace {
 
 export const nowhere: ScriptPlace = { isHere: false, db: 0, prefix: '', expiresSeconds: 0 };
 
-interface SettlementPorts {
+export interface SettlementPorts {
   readonly keys: BrokerKeys;
   readonly lists: QueueLists;
   /** The broker's database. */

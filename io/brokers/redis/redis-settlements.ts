@@ -1,0 +1,98 @@
+import type { Redis } from 'ioredis';
+import { redisScript } from '../../redis/redis-script.ts';
+import type { ResultStore, ResultWrite } from '../../results/result-store.ts';
+import type { Publication, Settlement } from '../broker.ts';
+import { answered } from './answered.ts';
+import { settleScript } from './scripts.ts';
+import {
+  notStored,
+  nowhere,
+  onlyKept,
+  settlementArguments,
+  type ScriptPlace,
+  type SettlementPorts,
+} from './settlement-call.ts';
+
+const settleAll = redisScript(settleScript);
+const nothing: Settlement = { publications: [], results: [], deadLetters: [], tag: undefined };
+
+/** Where results are stored: in a database of the broker's server, or on another server. */
+export type ResultsPlace =
+  | { readonly db: number; readonly prefix: string; readonly expiresSeconds: number }
+  | { readonly store: ResultStore };
+
+/** A RabbitMQ as the consumer uses it. */
+export interface Courier {
+  /** Returns the messages that go to Redis instead. If it throws `BrokerUnavailable`, it gets the same again. */
+  readonly send: (publications: readonly Publication[]) => Promise<ReadonlySet<object>>;
+  /** Whether this worker has the courier's message with this tag. */
+  readonly hasTag: (tag: string) => boolean;
+}
+
+export interface RedisSettlementsOptions extends SettlementPorts {
+  readonly client: Redis;
+  readonly results: ResultsPlace;
+  readonly courier?: Courier;
+}
+
+/**
+ * Sends and stores what tasks leave behind. If one server has messages and results, that is one call. Otherwise
+ * publications come first and the release last, in Celery's order. After a crash in between, the task runs again.
+ */
+export class RedisSettlements {
+  readonly #options: RedisSettlementsOptions;
+  /** What was sent or stored before an error. That is not done again when its settlement is repeated. */
+  readonly #done = new WeakSet<Publication | ResultWrite>();
+
+  constructor(options: RedisSettlementsOptions) {
+    this.#options = options;
+  }
+
+  async perform(given: readonly Settlement[]): Promise<void> {
+    const { results, courier } = this.#options;
+    const isOneCall = courier === undefined && 'db' in results;
+    const rest = isOneCall ? given : await this.#storeRetries(given);
+    const kept = await courier?.send(rest.flatMap(({ publications }) => publications));
+    const batch = kept === undefined ? rest : rest.map((each) => onlyKept(each, kept));
+    if ('db' in results) return this.#call(batch, { ...results, isHere: true });
+    const writes = batch.flatMap((each) => each.results);
+    const unsent = batch.map((each) => ({ ...each, publications: this.#undone(each.publications) }));
+    if (writes.length === 0) return this.#call(unsent, nowhere);
+    const publications = unsent.flatMap((each) => each.publications);
+    await this.#call([{ ...nothing, publications }], nowhere);
+    for (const each of publications) this.#done.add(each);
+    await this.#store(writes);
+    await this.#call(
+      batch.map((each) => ({ ...each, publications: [] })),
+      nowhere,
+    );
+  }
+
+  /**
+   * Celery stores `RETRY` after it has sent the task again. If the next run ends in between, its result is replaced and
+   * nobody ever gets it. Returns what remains to be done.
+   */
+  async #storeRetries(batch: readonly Settlement[]): Promise<readonly Settlement[]> {
+    const writes = this.#undone(batch.flatMap(({ isRetry, results }) => (isRetry === true ? results : [])));
+    if (writes.length > 0) await this.#store(writes);
+    for (const each of writes) this.#done.add(each);
+    return batch.map((each) => (each.isRetry === true ? { ...each, results: [] } : each));
+  }
+
+  #undone<Part extends Publication | ResultWrite>(parts: readonly Part[]): readonly Part[] {
+    return parts.filter((each) => !this.#done.has(each));
+  }
+
+  async #store(writes: readonly ResultWrite[]): Promise<void> {
+    const { results } = this.#options;
+    if ('db' in results) await this.#call([{ ...nothing, results: writes }], { ...results, isHere: true });
+    else await results.store.store(writes).catch(notStored);
+  }
+
+  async #call(batch: readonly Settlement[], place: ScriptPlace): Promise<void> {
+    const { client, keys } = this.#options;
+    const args = settlementArguments(batch, place, this.#options);
+    if (args === undefined) return;
+    await answered(settleAll.run(client, [keys.unacked, keys.unackedIndex], args));
+  }
+}
