@@ -1,7 +1,6 @@
 import { defined } from '#core/base/defined.ts';
 import { fail, type Result } from '#core/base/result.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { decide, pausedVerdict, type ScalingHistory } from '#core/scaling/decide.ts';
 import { sumDemand } from '#core/scaling/demand.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -32,6 +31,7 @@ import type { PoolPass } from './pool-pass.ts';
 import { buildPoolStatus, readyFactsOf } from './pool-status.ts';
 import { reportResize } from './report-resize.ts';
 import { buildDecisions, type Decisions } from './scaling-decision.ts';
+import { ScalingMemory } from './scaling-memory.ts';
 
 const statusQuietMs = 1_000;
 /** How soon to check a pool again that has a problem. Some causes are not watched, so their end is not reported. */
@@ -56,8 +56,7 @@ export class WorkerPoolController implements Controller {
   readonly #online = new OnlineWorkers();
   readonly #devices = new DeviceMeter();
   readonly #futureTimes = new FutureTimes();
-  readonly #histories = new Map<string, ScalingHistory>();
-  readonly #asked = new Map<string, number>();
+  readonly #scaling = new ScalingMemory();
   readonly #decisions = new Map<string, Decisions>();
 
   constructor(deps: PoolDeps) {
@@ -114,17 +113,12 @@ export class WorkerPoolController implements Controller {
     const pods = this.#futureTimes.correct(key, observed.pods, nowMs);
     const seen = { ...observed, pods: this.#online.judge(key, { ...observed, pods }, nowMs) };
     const spec = scalingSpecOf(pool, this.#deps.taskTimes.meanOf(pool));
-    const { currentReplicas, demand, closedSlots } = seen;
-    const observation = { replicas: currentReplicas, ...defined({ demand, closedSlots, asked: this.#asked.get(key) }) };
-    const isPaused = pool.spec.paused === true;
-    const verdict = isPaused ? pausedVerdict : decide(spec, observation, this.#histories.get(key), nowMs);
+    const verdict = this.#scaling.decide(key, pool.spec.paused === true ? 'Paused' : spec, seen, nowMs);
     const refused = mixedRuntimes(pool, this.#deps.reflectors.workerPools.group(pool.metadata.namespace));
     const wanted = refused === undefined ? startable(verdict.replicas, seen) : 0;
     const { replicas, resting, waitsFor } = await this.#scaleIn.prepare(seen, wanted, spec);
     const applied = await this.#apply(pool, seen, replicas);
-    // Recorded only after the apply: a decision that failed with a conflict was based on outdated facts.
-    this.#histories.set(key, verdict.history);
-    if (applied.ok) this.#asked.set(key, applied.value.spec?.replicas ?? replicas);
+    this.#scaling.noteApplied(key, verdict, applied.ok ? (applied.value.spec?.replicas ?? replicas) : undefined);
     const problem = refused ?? problemOf(seen, applied);
     const deployment = applied.ok ? applied.value : seen.deployment;
     return {
@@ -175,8 +169,7 @@ export class WorkerPoolController implements Controller {
     this.#deps.taskTimes.forget(key);
     this.#notes.forget(key);
     this.#writer.forget(key);
-    this.#histories.delete(key);
-    this.#asked.delete(key);
+    this.#scaling.forget(key);
     this.#decisions.delete(key);
   }
 }

@@ -1,0 +1,8 @@
+import { expect, test } from 'vitest';
+import { runSeed } from '../../../tools/simulation/seed-run.ts';
+
+test('idleTimeout runs from a task that was seen only while the Deployment could not be written', async () => {
+  const { violation, struck } = await runSeed(741_142_283, {});
+  expect(JSON.stringify(struck), 'this seed no longer draws both faults').toMatch(/ApiThrottles.*ApiConflict/);
+  expect(violation).toBeUndefined();
+});
