@@ -237,7 +237,7 @@ describe('a cluster of two real nodes', () => {
     await until('a pod runs', 240_000, () => Promise.resolve(phaseOf('again') === 'Succeeded'));
   });
 
-  test('comes up after an up that was killed half way', async () => {
+  test('comes up after an up that was killed half way, also if a kubelet ends while it starts', async () => {
     await endFullLevel(folder);
     const half = spawn(process.execPath, [join(REPOSITORY, 'tools/cluster/main.ts'), 'up'], {
       env: { ...process.env, ARPEGGIO_CLUSTER_DIR: folder },
@@ -249,7 +249,14 @@ describe('a cluster of two real nodes', () => {
     const gone = once(half, 'exit');
     half.kill('SIGKILL');
     await gone;
-    await open();
+    const before = new Set(ourProcesses(folder).map(({ pid }) => pid));
+    const killKubelet = (): Promise<boolean> => {
+      const kubelet = ourProcesses(folder).find(({ name, pid }) => name === 'kubelet-gpu' && !before.has(pid));
+      if (kubelet !== undefined) kill(kubelet.pid);
+      return Promise.resolve(kubelet !== undefined);
+    };
+    await Promise.all([open(), until('a kubelet starts', 240_000, killKubelet)]);
+    expect(missingParts(folder, 'full')).toEqual([]);
     run('wait', 'node', '--all', '--for=condition=Ready', '--timeout=240s');
   });
 

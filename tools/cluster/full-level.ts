@@ -65,11 +65,11 @@ async function start(folder: string, slot: Slot, binary: string, pause: string):
 }
 
 async function joinNodes(launcher: Launcher, binary: string, slot: Slot, controlPlane: ControlPlane): Promise<void> {
-  for (const node of NODES) await startKubelet({ launcher, binary, slot, controlPlane }, node);
+  const kubelets = await Promise.all(NODES.map((node) => startKubelet({ launcher, binary, slot, controlPlane }, node)));
   await startKubeProxy({ launcher, binary, slot, controlPlane });
   await startDns({ launcher, binary, slot, controlPlane });
   await makeVolumes(controlPlane);
-  await Promise.all([untilNodesReady(controlPlane, NODES), untilControllersWork(controlPlane.api)]);
+  await Promise.all([untilNodesReady(controlPlane, kubelets), untilControllersWork(controlPlane.api)]);
 }
 
 function assertMayRun(folder: string): void {

@@ -8,12 +8,13 @@ import { socketOf } from './containerd.ts';
 import type { ControlPlane } from './control-plane.ts';
 import { until } from './kube-api.ts';
 import { GPU_PRODUCT_LABEL } from './kwok.ts';
-import { tailOf } from './processes.ts';
+import { isRunning, tailOf } from './processes.ts';
 import type { ClusterParts } from './cluster-parts.ts';
 import type { NodeName, Slot } from './slot.ts';
 
 const GPU_COUNT = 2;
 const GPU_PRODUCT = 'NVIDIA-A100-SXM4-40GB';
+const MOST_STARTS = 5;
 
 /** A node's certificate: its identity towards the API server, and the server certificate of its kubelet. */
 export function nodeCertificate(slot: Slot, node: NodeName): CertificateRequest {
@@ -25,8 +26,14 @@ export function nodeCertificate(slot: Slot, node: NodeName): CertificateRequest 
   };
 }
 
+export interface StartedKubelet {
+  readonly node: NodeName;
+  /** Whether it still runs. If not, it is started again, a few times. */
+  readonly keepRunning: () => boolean;
+}
+
 /** Starts this node's kubelet. `untilNodesReady` waits until the node has joined. */
-export async function startKubelet(parts: ClusterParts, node: NodeName): Promise<void> {
+export async function startKubelet(parts: ClusterParts, node: NodeName): Promise<StartedKubelet> {
   const { launcher, binary, slot, controlPlane } = parts;
   const home = join(launcher.folder, 'nodes', node);
   const root = join(home, 'kubelet');
@@ -36,7 +43,7 @@ export async function startKubelet(parts: ClusterParts, node: NodeName): Promise
   const config = join(home, 'kubelet.yaml');
   await writeFile(config, dump(kubeletConfiguration(home, slot, node, controlPlane.pki)));
   const labels = node === 'gpu' ? [`--node-labels=${GPU_PRODUCT_LABEL}=${GPU_PRODUCT}`] : [];
-  launcher.launch({
+  const kubelet = {
     name: `kubelet-${node}`,
     command: binary,
     network: slot.network,
@@ -45,7 +52,15 @@ export async function startKubelet(parts: ClusterParts, node: NodeName): Promise
       ...['--config', config, '--kubeconfig', kubeconfig, '--root-dir', root, '--cert-dir', join(home, 'pki')],
       ...['--hostname-override', node, '--node-ip', slot.nodeAddress[node], ...labels],
     ],
-  });
+  };
+  let [pid, starts] = [launcher.launch(kubelet), 1];
+  // All kubelets of a machine make their socket for device plugins at one fixed path. If two do so at once, one ends.
+  const keepRunning = (): boolean => {
+    if (isRunning(pid)) return true;
+    if (starts < MOST_STARTS) [pid, starts] = [launcher.launch(kubelet), starts + 1];
+    return false;
+  };
+  return { node, keepRunning };
 }
 
 function kubeletConfiguration(home: string, slot: Slot, node: NodeName, pki: string): object {
@@ -107,12 +122,13 @@ type Node = {
 };
 
 /** Resolves when all these nodes are Ready, and the GPU node has its GPUs. */
-export async function untilNodesReady(controlPlane: ControlPlane, names: readonly NodeName[]): Promise<void> {
+export async function untilNodesReady(controlPlane: ControlPlane, kubelets: readonly StartedKubelet[]): Promise<void> {
   const read = async (name: string): Promise<Node> =>
     (await controlPlane.api.expect('GET', `/api/v1/nodes/${name}`)) as Node;
   await Promise.all(
-    names.map((name) =>
+    kubelets.map(({ node: name, keepRunning }) =>
       until(`node ${name} is Ready`, 300_000, async () => {
+        if (!keepRunning()) throw new Error('its kubelet has ended');
         const node = await read(name);
         const isReady =
           node.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
