@@ -7,6 +7,7 @@ import { cacheFolder } from '../../tools/cluster/folders.ts';
 import { withLock } from '../../tools/cluster/lock.ts';
 
 const BUILD_WITHIN_MS = 5 * 60_000;
+const SYSTEM_PYTHON = '/usr/bin/python3';
 
 /**
  * Returns the `python` of a virtual environment with these packages. The first call creates the environment in the
@@ -14,8 +15,9 @@ const BUILD_WITHIN_MS = 5 * 60_000;
  * on the day on which the environment was made.
  */
 export async function pythonWith(requirements: readonly string[]): Promise<string> {
+  const { program, version } = basePython();
   const key = createHash('sha256')
-    .update([pythonVersion(), ...requirements].join('\n'))
+    .update([`${program} ${version}`, ...requirements].join('\n'))
     .digest('hex')
     .slice(0, 12);
   const folder = join(cacheFolder(), `venv-${key}`);
@@ -27,7 +29,7 @@ export async function pythonWith(requirements: readonly string[]): Promise<strin
     // Remove what an interrupted build left behind.
     rmSync(folder, { recursive: true, force: true });
     console.error(`making a Python environment with ${requirements.join(', ')}`);
-    run('python3', ['-m', 'venv', folder]);
+    run(program, ['-m', 'venv', folder]);
     const install = ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', ...requirements];
     await attempted('pip install', () => Promise.resolve().then(() => run(python, install)));
     writeFileSync(whole, `${requirements.join('\n')}\n`);
@@ -35,11 +37,32 @@ export async function pythonWith(requirements: readonly string[]): Promise<strin
   return python;
 }
 
-let version: string | undefined;
+interface Python {
+  readonly program: string;
+  readonly version: string;
+}
 
-function pythonVersion(): string {
-  version ??= run('python3', ['-c', 'import sys; print(sys.executable, sys.version)']);
-  return version;
+let base: Python | undefined;
+
+/**
+ * The `python3` of the path, or the system's if that is the same release of the language. Distributions optimise their
+ * build, and pyenv does not: Celery then starts in a fifth less time.
+ */
+function basePython(): Python {
+  if (base !== undefined) return base;
+  const own = pythonAt('python3');
+  const releaseOf = ({ version }: Python): string => version.split('.', 2).join('.');
+  const system = spawnSync(SYSTEM_PYTHON, ['-c', 'import ensurepip']).status === 0 ? pythonAt(SYSTEM_PYTHON) : own;
+  base = releaseOf(system) === releaseOf(own) ? system : own;
+  return base;
+}
+
+function pythonAt(name: string): Python {
+  const [program = name, version = ''] = run(name, [
+    '-c',
+    'import sys; print(sys.executable); print(sys.version)',
+  ]).split('\n');
+  return { program, version };
 }
 
 function run(program: string, args: readonly string[]): string {
