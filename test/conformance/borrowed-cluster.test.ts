@@ -39,5 +39,6 @@ test('a cluster that was given back is used again, and nothing of its last user 
   stock.giveBack(first);
 
   expect(await stock.take()).toBe(first);
-  expect(await seen()).toEqual(before);
+  // A controller that hears of it late may make a pod again, and another one removes that.
+  await expect.poll(seen).toEqual(before);
 });

@@ -1,5 +1,5 @@
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { limits } from '#core/base/limits.ts';
 import type { Redis } from 'ioredis';
 import { messageId } from '#io/brokers/message-text.ts';
@@ -127,7 +127,10 @@ test('however much workers have to tell, each answer about it is short enough', 
     return new RedisControl({ client: redis.client(), openSubscriber, db: 0, prefix: '' });
   });
   await Promise.all(controls.map((each, index) => each.listen(`pool@${index}`, ({ method }) => answers[method])));
-  const census = await new RedisBroker({ client, prefix: '', settleMs: 0 }).ask(new Set(['later', 'lost']));
+  // While the clock stands still, no answer is too late.
+  vi.useFakeTimers({ toFake: ['Date'] });
+  const broker = new RedisBroker({ client, prefix: '', settleMs: 0 });
+  const census = await broker.ask(new Set(['later', 'lost'])).finally(() => vi.useRealTimers());
   expect([census.holders.has('later'), census.workers.ok]).toEqual([true, true]);
   for (const each of controls) each.close();
 });

@@ -71,7 +71,7 @@ export function brokerSuite(
     test('hands out what came first, and no more than asked for', async () => {
       const { worker, ids, broker, queue } = await queueOf(5);
       expect((await worker.claim(2)).map(idOf)).toEqual(ids.slice(0, 2));
-      expect(await broker.waiting([queue])).toEqual(new Map([[queue, 3]]));
+      await expect.poll(() => broker.waiting([queue])).toEqual(new Map([[queue, 3]]));
       expect((await worker.claim(100)).map(idOf)).toEqual(ids.slice(2));
       expect(await worker.claim(100)).toEqual([]);
     });
@@ -112,7 +112,7 @@ export function brokerSuite(
       await woken;
       expect((await worker.claim(9)).map(idOf)).toEqual(['other']);
       await worker.settle([{ ...nothing, tag: first?.tag }]);
-      expect(await broker.waiting([one])).toEqual(new Map([[one, 1]]));
+      await expect.poll(() => broker.waiting([one])).toEqual(new Map([[one, 1]]));
       worker.takeFrom([two, one]);
       expect((await worker.claim(9)).map(idOf)).toEqual(ids.slice(1));
     });
@@ -280,7 +280,7 @@ export function brokerSuite(
       const queue = fresh('q');
       const ids = [0, 3, 5, 6, 9].map((priority) => `${queue}-${priority}`);
       await broker.publish([0, 3, 5, 6, 9].map((priority) => message(queue, `${queue}-${priority}`, priority)));
-      expect(await broker.waiting([queue])).toEqual(new Map([[queue, 5]]));
+      await expect.poll(() => broker.waiting([queue])).toEqual(new Map([[queue, 5]]));
       expect(await broker.find(queue, new Set(ids))).toEqual(new Set(ids));
       expect(await broker.withdraw(queue, new Set([...ids.slice(1), 'unknown']))).toEqual(new Set(ids.slice(1)));
       expect(await broker.withdraw(queue, new Set(ids.slice(1)))).toEqual(new Set());

@@ -227,10 +227,16 @@ describe('suspects that lie before all others in Redis', () => {
   test('are not passed over again and again where they are large, which would keep the server from all else', async () => {
     const { first, second, third } = await busyWorkers('large', 4_000_000);
     expect(await first.claim(1, 1)).toEqual([]);
-    await expect.poll(async () => idsOf(await second.claim(1, 1))).toEqual(['c']);
-    expect(await third.claim(1, 1)).toEqual([]);
+    let askedMs = 0;
+    const claimBySecond = async () => {
+      askedMs = performance.now();
+      return idsOf(await second.claim(1, 1));
+    };
+    await expect.poll(claimBySecond).toEqual(['c']);
     expect(await first.claim(1, 1)).toEqual([]);
     await expect.poll(async () => idsOf(await third.claim(1, 1))).toEqual(['d']);
+    // Passing over 8 MB has closed the list for half a second.
+    expect(performance.now() - askedMs).toBeGreaterThan(480);
     expect(idsOf(await first.claim(9))).toEqual(['a']);
   });
 });

@@ -209,15 +209,14 @@ describe('a worker on RabbitMQ', () => {
     const { queue, transport, open } = await place();
     const [worker, other] = [await open('pod-h'), await open('pod-i')];
     const { signal } = new AbortController();
-    for (const wake of [
-      () => transport.publish([message(queue, 'h1')]),
-      async (taken: readonly Delivery[]) => other.handBack(taken),
-    ]) {
-      const taken = await other.claim(1);
-      const woken = worker.awaitWork(signal);
-      await wake(taken);
-      await woken;
-    }
+    const wokenByMessage = other.awaitWork(signal);
+    await transport.publish([message(queue, 'h1')]);
+    await wokenByMessage;
+    const taken = await other.claim(1);
+    expect(await worker.claim(1)).toEqual([]);
+    const wokenByReturn = worker.awaitWork(signal);
+    await other.handBack(taken);
+    await wokenByReturn;
     expect(idsOf(await worker.claim(1))).toEqual(['h1']);
   });
 });

@@ -41,7 +41,7 @@ test('what a Celery worker left is sent although no pod is gone', async () => {
   await client.rpush(keys.back, message(queue, 'a').text);
   await broker.readDepths({ queues: [queue], podUids: [] });
   await expect.poll(waiting).toBe(1);
-  expect(await client.llen(keys.back)).toBe(0);
+  await expect.poll(() => client.llen(keys.back)).toBe(0);
 });
 
 test('returned messages of every priority go where Celery workers get them', async () => {

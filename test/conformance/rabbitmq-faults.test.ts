@@ -45,9 +45,13 @@ describe.each(rabbitReleases)('a RabbitMQ %s in trouble', (release) => {
     other.release(again, 'Done');
     feed.release(held, 'Done');
     await transport.publish([message(type, 'b')]);
-    const next = await feed.take(1);
-    expect(next.map(({ text }) => messageId(text))).toEqual(['b']);
-    feed.release(next, 'Done');
+    // RabbitMQ returns the message first, and closes its channel afterwards.
+    const takeNext = async () => {
+      const next = await feed.take(1).catch(() => []);
+      feed.release(next, 'Done');
+      return next.map(({ text }) => messageId(text));
+    };
+    await expect.poll(takeNext).toEqual(['b']);
     await Promise.all([feed.close(), other.close()]);
   });
 

@@ -66,7 +66,7 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
       vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
       const first = await feeds[0]!.take(30).finally(() => vi.useRealTimers());
       expect(idsOf(first)).toEqual(ids.slice(0, 30));
-      expect(await countOf(queue)).toBe(70);
+      await expect.poll(() => countOf(queue)).toBe(70);
       const rest: (string | undefined)[] = [];
       while (rest.length < 70) {
         for (const taken of await Promise.all(feeds.map((feed) => feed.take(40)))) rest.push(...idsOf(taken));
@@ -229,13 +229,12 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
 
   test('opens a channel again after each break', async () => {
     const { transport, cut } = await openCuttable();
-    const queue = await queueWith([]);
+    const queue = await queueWith(['a']);
     let heard = Promise.withResolvers<string>();
     const kept = transport.channel(async (channel) => {
       await channel.consume(queue, (got) => got !== null && heard.resolve(String(got.properties.correlationId)));
     });
-    for (const id of ['a', 'b']) {
-      await open().publish([message(queue, id)]);
+    for (let breaks = 0; breaks < 2; breaks += 1) {
       // What was not acknowledged comes again.
       expect(await heard.promise).toBe('a');
       heard = Promise.withResolvers();

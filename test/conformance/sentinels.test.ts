@@ -124,14 +124,16 @@ test('a client follows each fail-over, and sends no command twice', async () => 
   const changing = watched.killMaster();
   // Commands that come in the meantime wait or fail, and none comes twice.
   await Promise.all([changing, count(), count()]);
-  const counted = outcomes.counted;
-  await expect.poll(() => client.get('key').catch(() => undefined)).toBe(String(counted));
+  // The master may have been killed between its word to the replica and that to the client.
+  let stored = 0;
+  await expect.poll(async () => (stored = Number(await client.get('key').catch(() => 0)))).toBeGreaterThan(0);
+  expect(stored).toBeLessThanOrEqual(outcomes.counted + outcomes.refused);
   expect(await watched.master()).not.toBe(before);
   await watched.startKilled();
   await watched.untilReplicated();
   await watched.changeRoles();
   expect(await watched.master()).toBe(before);
-  await expect.poll(() => client.incr('key').catch(() => undefined)).toBe(counted + 1);
+  await expect.poll(() => client.incr('key').catch(() => undefined)).toBe(stored + 1);
 });
 
 test('a client that only listens leaves a master that hangs, once another client has left it', async () => {

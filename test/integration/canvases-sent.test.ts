@@ -1,7 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import type { Redis } from 'ioredis';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
+import { WorkerQuestions } from '#io/brokers/redis/worker-questions.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { runPython, startCeleryWorker, type CeleryRelease, type CeleryWorker } from '../support/celery.ts';
@@ -31,11 +32,13 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-/** How often all workers were asked by this method of remote control from now on. */
-function countQuestions(listener: Redis, method: string): () => number {
+/** How often all workers were asked by this method of remote control from now on. A subscriber would count as a worker. */
+async function countQuestions(client: Redis, method: string): Promise<() => number> {
   let count = 0;
-  void listener.psubscribe('*celery.pidbox');
-  listener.on('pmessage', (_pattern: string, _channel: string, text: string) => {
+  const monitor = await client.monitor();
+  onTestFinished(() => monitor.disconnect());
+  monitor.on('monitor', (_time: string, [command = '', channel = '', text = '']: readonly string[]) => {
+    if (command.toUpperCase() !== 'PUBLISH' || !channel.endsWith('celery.pidbox')) return;
     const { body } = JSON.parse(text) as { body: string };
     if ((JSON.parse(atob(body)) as { method: string }).method === method) count += 1;
   });
@@ -128,9 +131,12 @@ describe.each(['Redis', 'RabbitMQ'])('on %s', (broker) => {
     await space.create('TaskQueue', 'own', { queueName: 'fresh' });
     const env = { FURTHER_TASKS: 'fresh' };
     const slow = await startCeleryWorker({ ...servers(), queues: ['fresh'], concurrency: 1, env });
-    const listener = redis.client();
     try {
-      const questions = countQuestions(listener, 'registered');
+      // A worker says that it is there before it listens.
+      const workers = new WorkerQuestions({ client: redis.client(), prefix: '' });
+      const ping = async () => (await workers.ask([{ method: 'ping', arguments: {} }])).replies.flat();
+      await expect.poll(ping).toHaveLength(2);
+      const questions = await countQuestions(redis.client(), 'registered');
       process.kill(slow.pid, 'SIGSTOP');
       const id = await python([
         "show(app.send_task('arpeggio.run', [app.signature('fresh', (1,))], queue='workflows').id)",

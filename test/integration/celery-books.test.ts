@@ -172,7 +172,7 @@ test('a task that kills its container runs alone, and ends after three deaths; i
     '{"task":"note","args":[],"kwargs":{},"options":{},"subtask_type":null,"immutable":false}' as JsonText;
   await send('kill', 'bad', { embed: { callbacks: [], errbacks: [errback], chain: [], chord: undefined } });
   for (let n = 1; (await client.get('celery-task-meta-bad')) === null; n += 1) {
-    const pod = await start('pod-a', { concurrency: 2 });
+    const pod = await start('pod-a', { concurrency: 2, env: { KILL_WHEN_BEGUN: '2' } });
     if (n === 1) await until(async () => expect(await begun()).toHaveLength(2));
     else await client.set('open', '1');
     await until(async () => {
@@ -310,7 +310,7 @@ test('a pod is busy with a task whose message was acknowledged early', async () 
   await start('pod-a');
   await send('wait early', 'one');
   await until(async () => expect(await begun()).toEqual(['one']));
-  expect(await client.keys('unacked:*')).toEqual([]);
+  await until(async () => expect(await client.keys('unacked:*')).toEqual([]));
   const busy = { podUid: 'pod-a', incarnation: 1, queue: 'celery', count: 1 };
   await until(async () => expect((await read('pod-a')).taken).toEqual([busy]));
 });

@@ -60,8 +60,7 @@ test('what is held back scales a pool from nothing as if it waited, also after a
   await namespace.create('Workflow', 'wide', { group: Array.from({ length: members }, () => ({ task: 'score' })) });
   await until('the pool is as large as all the tasks want it', 60_000, async () => (await replicas()) === 50);
   expect(await redis.llen('work')).toBe(64);
-  await until('the queue tells what is held', 60_000, async () => (await depths()).held === members - 64);
-  expect(await depths()).toEqual({ waiting: 64, held: members - 64 });
+  await expect.poll(depths).toEqual({ waiting: 64, held: members - 64 });
   // What was held when it was decided may have been sent since.
   await until('the pool tells why it is so large', 60_000, async () => {
     const { status } = await readObject(cluster.api, 'WorkerPool', namespace.name, 'scorers');

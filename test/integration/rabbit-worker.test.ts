@@ -63,6 +63,7 @@ test('remote control changes the queues of a worker, which ends what it has of t
   expect(await told('cancel_consumer("first"')).toBe('');
   await send('first', 'c2', 'add', [1, 1]);
   expect(await told('add_consumer("second"')).toBe('second');
+  await expect.poll(async () => (await transport.waiting(['second'])).has('second')).toBe(true);
   await send('second', 'c3', 'add', [1, 2]);
   await expect.poll(() => meta('c3')).toContain('SUCCESS');
   gate.open();

@@ -98,7 +98,7 @@ test('a task that kills its container runs alone, and ends after three deaths; i
   const { keys, queue, client, broker, start, send, begun } = lab();
   await send(['wait', 'good'], ['kill', 'bad']);
   for (let n = 1; (await client.get('celery-task-meta-bad')) === null; n += 1) {
-    const pod = await start('pod-a', { concurrency: 2 });
+    const pod = await start('pod-a', { concurrency: 2, env: { KILL_WHEN_BEGUN: '2' } });
     if (n === 1) await until(async () => expect(await begun()).toHaveLength(2));
     else await client.set('open', '1');
     await until(async () => {
@@ -175,12 +175,13 @@ test.each(['prefork', 'threads'] as const)(
 
 test('a copy that arrives while its task ends in a thread does not run', async () => {
   const { client, start, send, begun, read } = lab();
-  await start('pod-a', { pool: 'threads', concurrency: 2, env: { SLOW_END: '1' } });
+  const pod = await start('pod-a', { pool: 'threads', concurrency: 2, env: { SLOW_END: '1' } });
   await send(['wait', 'one']);
   await until(async () => expect(await begun()).toEqual(['one']));
+  let said = '';
+  pod.child.stderr?.on('data', (text) => (said += String(text)));
   await rabbit.closeConnections();
-  const isBack = async () => expect(await rabbit.manage('GET', '/vhosts/VHOST/connections')).toHaveLength(1);
-  await until(isBack);
+  await expect.poll(() => said).toContain('Connected to amqp');
   await client.set('open', '1');
   await until(async () => expect((await read('pod-a')).taken).toEqual([]));
   await send(['wait', 'two']);

@@ -64,7 +64,11 @@ test('the operator finds, revokes and misses tasks of Celery workers, and hears 
   const left = vi.fn();
   workers.hearShutdowns({ left, missed: () => undefined });
   await redis.client().zadd(keys.marked, 1, 'cancelled before');
-  const env = { CELERY_BROKER_READ_URL: rabbit.url, CELERY_BROKER_WRITE_URL: rabbit.url };
+  const env = {
+    CELERY_BROKER_READ_URL: rabbit.url,
+    CELERY_BROKER_WRITE_URL: rabbit.url,
+    GREETED_BY: 'operator@arpeggio',
+  };
   const worker = await startCeleryWorker({ ...place(), env, queues: ['one'], concurrency: 1 });
   const send = (id: string): string => `app.send_task('wait', ['${id}'], task_id='${id}', queue='one')`;
   await python([send('cancelled before'), send('runs')].join('\n'));

@@ -89,6 +89,8 @@ class Storm {
       if (turn % 2 === 0) this.#line.pointAt(rabbit.address.port);
       else await this.#kill(this.#podToKill(turn));
     }
+    // What a restart has returned waits in Redis, where it is neither in the queue nor with a worker.
+    await expect.poll(() => this.lost(), { timeout: 180_000 }).toEqual([]);
     await this.#end();
   }
 

@@ -71,7 +71,7 @@ const rows: readonly Row[] = [
   { says: 'soft_time_limit is raised in the task', task: 'soft', end: ['FAILURE', 'SoftTimeLimitExceeded'] },
   {
     says: 'the error of the soft limit is retried like any other',
-    ...{ task: 'soft_retried', end: ['FAILURE', 'SoftTimeLimitExceeded'], gaps: [1] },
+    ...{ task: 'soft_retried', end: ['FAILURE', 'SoftTimeLimitExceeded'], gaps: [0] },
   },
   { says: 'ignore_result stores no result', task: 'ignoring', args: ['ValueError', 0], end: undefined },
   { says: 'ignore_result stores no failure', task: 'ignoring', end: undefined },

@@ -102,7 +102,7 @@ test('a pool with GPUs tells for how long they were busy and idle', async () => 
   const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };
   await namespace.create('WorkerPool', 'gpu', { queues: ['train'], autoscaling, accelerator: { count: 2 } });
   const sinceMs = performance.now();
-  await send('train', 'spin', [5_000], 1);
+  await send('train', 'spin', [8_000], 1);
   await workInFirstPod('gpu', 'train');
   await until('the pods have gone', 60_000, async () => {
     const { deviceTime, lastDecision } = await statusOf('gpu');

@@ -172,6 +172,7 @@ test('a value that someone removed is made again, within the round', async () =>
   lab.open('v1');
   await lab.untilCalled('v2');
   await lab.patch('value', { suspend: true });
+  await lab.untilState('value', 'Suspended');
   lab.open('v2');
   await lab.untilStatus('value', ({ done }) => done === 2);
   await stopOperator();

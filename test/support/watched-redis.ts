@@ -75,13 +75,23 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
       const now = await master();
       return now !== before && (await info(now, 'role')) === 'master';
     });
+  const giveUpAfter = (ms: number): Promise<unknown> =>
+    Promise.all(
+      sentinelPorts.map((port) => call(port, 'SENTINEL', 'SET', masterName, 'down-after-milliseconds', `${ms}`)),
+    );
+  /** Only now are the Sentinels impatient, so that a busy machine causes no fail-over of its own. */
+  const untilGivenUp = async (before: number): Promise<void> => {
+    // A replica that was cut off for ten times as long is not promoted.
+    await giveUpAfter(1_000);
+    await untilChanged(before);
+    await giveUpAfter(withinMs);
+  };
 
   await start(one, serverLines);
   await start(other, [...serverLines, `replicaof 127.0.0.1 ${one}`]);
   const watching = [
     `sentinel monitor ${masterName} 127.0.0.1 ${one} ${Math.floor(sentinels / 2) + 1}`,
-    // A replica that was cut off for ten times as long is not promoted.
-    `sentinel down-after-milliseconds ${masterName} 1000`,
+    `sentinel down-after-milliseconds ${masterName} ${withinMs}`,
     `sentinel failover-timeout ${masterName} 2000`,
     ...(sentinelPassword === undefined
       ? []
@@ -111,12 +121,12 @@ export async function startWatchedRedis(options: WatchedRedisOptions = {}): Prom
     killMaster: async () => {
       const port = await master();
       await running.get(port)?.stop(0);
-      await untilChanged(port);
+      await untilGivenUp(port);
     },
     hangMaster: async () => {
       const port = await master();
       running.get(port)?.child.kill('SIGSTOP');
-      await untilChanged(port);
+      await untilGivenUp(port);
     },
     startKilled: async () => {
       const port = await master();

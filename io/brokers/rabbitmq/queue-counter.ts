@@ -9,7 +9,10 @@ export interface QueueCounts {
   readonly listeners: number;
 }
 
-/** Counts waiting messages by asking whether the queue exists. The answer is exact, and the question needs no rights. */
+/**
+ * Counts waiting messages by asking whether the queue exists. The question needs no rights. The answer is exact, except
+ * that RabbitMQ says 0 of a quorum queue that is too busy to tell within 250 ms.
+ */
 export class QueueCounter {
   readonly #connection: LiveConnection;
 

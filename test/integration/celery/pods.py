@@ -4,6 +4,7 @@ import os
 import signal
 import time
 
+import greeted  # noqa: F401
 import redis
 from celery import Celery
 from kombu import Exchange, Queue
@@ -53,6 +54,8 @@ def nap(name, seconds):
 def kill():
     """Ends the whole container, as a lack of memory does."""
     notes.rpush("begun", "kill")
+    while notes.llen("begun") < int(os.environ.get("KILL_WHEN_BEGUN", 0)):
+        time.sleep(0.02)
     time.sleep(0.3)
     os.kill(os.getppid(), signal.SIGKILL)
     time.sleep(60)

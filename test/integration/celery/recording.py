@@ -5,23 +5,12 @@ A task is known by its keyword argument `at`: "<run>/<name>". Its calls are in t
 import json
 import os
 
+import greeted  # noqa: F401
 import redis
 from celery import Celery, chain, chord, group, signature
 
 app = Celery("recording")
 notes = redis.Redis.from_url(os.environ["CELERY_RESULT_BACKEND"])
-
-if "GREETED_BY" in os.environ:
-    # A worker waits one second for answers to its hello. On a busy machine that may be too short for the test's operator.
-    from celery.worker.consumer.mingle import Mingle
-
-    def hello_until_greeted(step, consumer, hello=Mingle.send_hello):
-        replies = {}
-        while os.environ["GREETED_BY"] not in replies:
-            replies = hello(step, consumer)
-        return replies
-
-    Mingle.send_hello = hello_until_greeted
 
 
 def note(at, **what):

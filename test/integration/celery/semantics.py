@@ -3,6 +3,7 @@ import os
 import signal
 import time
 
+import retries_in_turn  # noqa: F401
 from celery.exceptions import Ignore, Reject
 from recording import app, note, notes
 

@@ -34,7 +34,7 @@ export async function stubborn(): Promise<never> {
 export async function graceful(): Promise<string> {
   const { signal, updateState } = current();
   await updateState('BUSY');
-  await new Promise((resolve) => signal.addEventListener('abort', resolve));
+  if (!signal.aborted) await new Promise((resolve) => signal.addEventListener('abort', resolve));
   return (signal.reason as Error).name;
 }
 

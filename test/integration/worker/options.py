@@ -1,30 +1,17 @@
 """The tasks of options-tasks.ts with the same options, in Celery. Each notes its runs in a file."""
 
-import fcntl
 import json
 import os
+import sys
 import time
 
-from celery import Celery, signals
+from celery import Celery
 from celery.exceptions import Ignore, Reject
 
+sys.path.append(os.path.join(os.path.dirname(__file__), "..", "celery"))
+import retries_in_turn  # noqa: E402, F401
+
 app = Celery("options")
-turns = {}
-
-
-@signals.task_prerun.connect
-def await_turn(task_id, args, **_):
-    """Celery stores RETRY after it has sent the task again, and so may replace the result of the next run.
-
-    Here that run waits until the one before it is over.
-    """
-    turns[task_id] = open(os.path.join(args[0], f"{task_id}.turn"), "w")
-    fcntl.flock(turns[task_id], fcntl.LOCK_EX)
-
-
-@signals.task_postrun.connect
-def end_turn(task_id, **_):
-    turns.pop(task_id).close()
 
 
 def note(self, folder):
