@@ -25,8 +25,8 @@ export interface CanvasBroker {
   withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>>;
   /** Calls `revoked` with the ids of each `revoke` that a Celery client sends to the workers. Rejects if that is forbidden. */
   hearRevokes(revoked: (ids: readonly string[]) => void): Promise<void>;
-  /** The ids that the workers know to be revoked. */
-  revokedBefore(): Promise<readonly string[]>;
+  /** Calls `revoked` with the ids that the workers know to be revoked. Rejects if one of them does not say. */
+  revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void>;
   /** How Celery clients send each task, as its workers said at most `maxAgeMs` ago. */
   declaredTasks(maxAgeMs: number): Promise<DeclaredAnswer>;
   close(): void;

@@ -1,19 +1,29 @@
+import { BrokerUnavailable } from './broker.ts';
 import type { AsksWorkers } from './worker-replies.ts';
 
 /** Each question waits two seconds for its answers. */
 const mostQuestions = 15;
 
 /**
- * The ids that the workers of a broker know to be revoked. Workers tell each other, so one answer will do. If all of them
- * are too busy for it, they are asked again for half a minute. Throws `BrokerUnavailable`.
+ * Calls `revoked` with the ids that the workers of a broker know to be revoked, each id once. A busy worker may be the
+ * only one that knows, so they are asked until all answer or `signal` aborts, for half a minute at most. Throws
+ * `BrokerUnavailable`.
  */
-export async function revokedBefore(questions: AsksWorkers): Promise<readonly string[]> {
+export async function revokedBefore(
+  questions: AsksWorkers,
+  revoked: (ids: readonly string[]) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const told = new Set<string>();
   for (let asked = 0; asked < mostQuestions; asked += 1) {
     const { heard, replies } = await questions.ask([{ method: 'revoked', arguments: {} }]);
+    if (signal.aborted) return;
     const answers = replies.flat();
-    if (answers.length === 0 && heard > 0) continue;
     const ids = answers.flatMap(({ answer }) => (Array.isArray(answer) ? (answer as readonly unknown[]) : []));
-    return [...new Set(ids.filter((id) => typeof id === 'string'))];
+    const news = new Set(ids.filter((id): id is string => typeof id === 'string' && !told.has(id)));
+    for (const id of news) told.add(id);
+    revoked([...news]);
+    if (answers.length >= heard) return;
   }
-  return [];
+  throw new BrokerUnavailable(`a worker was asked ${mostQuestions} times what was revoked, and did not answer`);
 }

@@ -38,6 +38,7 @@ export class RabbitCanvases implements CanvasBroker {
   readonly #keys: BrokerKeys;
   readonly #control: RabbitControl;
   readonly #declared: DeclaredTasks;
+  readonly #closed = new AbortController();
   readonly #queues = new Map<string, Taken>();
 
   constructor(options: RabbitCanvasesOptions) {
@@ -70,8 +71,8 @@ export class RabbitCanvases implements CanvasBroker {
     });
   }
 
-  revokedBefore(): Promise<readonly string[]> {
-    return revokedBefore(this.#options.questions);
+  revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void> {
+    return revokedBefore(this.#options.questions, revoked, this.#closed.signal);
   }
 
   declaredTasks(maxAgeMs: number): Promise<DeclaredAnswer> {
@@ -79,6 +80,7 @@ export class RabbitCanvases implements CanvasBroker {
   }
 
   close(): void {
+    this.#closed.abort();
     void this.#control.close();
     for (const { feed, open } of this.#queues.values()) {
       feed.release([...open.keys()], 'Back');

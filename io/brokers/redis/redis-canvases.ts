@@ -40,6 +40,7 @@ export class RedisCanvases implements CanvasBroker {
   readonly #control: RedisControl;
   readonly #questions: WorkerQuestions;
   readonly #declared: DeclaredTasks;
+  readonly #closed = new AbortController();
 
   constructor({ client, openSubscriber, db, prefix, told }: RedisCanvasesOptions) {
     this.#client = client;
@@ -104,8 +105,8 @@ export class RedisCanvases implements CanvasBroker {
     });
   }
 
-  revokedBefore(): Promise<readonly string[]> {
-    return revokedBefore(this.#questions);
+  revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void> {
+    return revokedBefore(this.#questions, revoked, this.#closed.signal);
   }
 
   declaredTasks(maxAgeMs: number): Promise<DeclaredAnswer> {
@@ -113,6 +114,7 @@ export class RedisCanvases implements CanvasBroker {
   }
 
   close(): void {
+    this.#closed.abort();
     this.#control.close();
   }
 }

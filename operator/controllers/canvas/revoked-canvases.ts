@@ -42,7 +42,7 @@ export class RevokedCanvases {
     };
     ports.canvases.hearRevokes(revoked).then(
       // Celery's workers remember what was revoked while no operator listened.
-      () => ports.canvases.revokedBefore().then(revoked, warn('canvases that were revoked before may still run')),
+      () => ports.canvases.revokedBefore(revoked).catch(warn('canvases that were revoked before may still run')),
       warn('Celery clients cannot revoke canvases, because the account may not hear remote control'),
     );
   }

@@ -1,33 +1,31 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { ControlReply } from '#core/celery/control-message.ts';
 import { revokedBefore } from '#io/brokers/revoked-before.ts';
-import type { AsksWorkers } from '#io/brokers/worker-replies.ts';
 
-const reply: ControlReply = { nodename: 'celery@a', ticket: 't', answer: ['unwanted'] };
+const quick: ControlReply = { nodename: 'celery@quick', ticket: 't', answer: ['common'] };
+const busy: ControlReply = { nodename: 'celery@busy', ticket: 't', answer: ['common', 'unwanted'] };
 
-/** One worker hears each question, and answers from the nth on. */
-function answering(nth: number) {
-  let asked = 0;
-  const ask = vi.fn<AsksWorkers['ask']>(() =>
-    Promise.resolve({ heard: 1, replies: [(asked += 1) < nth ? [] : [reply]] }),
-  );
-  return { ask };
+/** Two workers hear each question. The busy one answers from the nth on. */
+function asking(nth: number, signal = new AbortController().signal) {
+  const told: (readonly string[])[] = [];
+  const ask = () => Promise.resolve({ heard: 2, replies: [told.length + 1 < nth ? [quick] : [quick, busy]] });
+  return { told, done: revokedBefore({ ask }, (ids) => told.push(ids), signal) };
 }
 
-test('a worker that is too busy to say what was revoked is asked again', async () => {
-  const workers = answering(3);
-  expect(await revokedBefore(workers)).toEqual(['unwanted']);
-  expect(workers.ask).toHaveBeenCalledTimes(3);
+test('a worker that is too busy to say what was revoked is asked again, and holds up no other answer', async () => {
+  const { told, done } = asking(3);
+  await done;
+  expect(told).toEqual([['common'], [], ['unwanted']]);
 });
 
-test('a worker that never answers is given up', async () => {
-  const workers = answering(Infinity);
-  expect(await revokedBefore(workers)).toEqual([]);
-  expect(workers.ask).toHaveBeenCalledTimes(15);
+test('a worker that never answers is given up, and that is said', async () => {
+  const { told, done } = asking(Infinity);
+  await expect(done).rejects.toThrow('a worker was asked 15 times what was revoked');
+  expect(told).toHaveLength(15);
 });
 
-test('without workers, one question is enough', async () => {
-  const ask = vi.fn<AsksWorkers['ask']>(() => Promise.resolve({ heard: 0, replies: [[]] }));
-  expect(await revokedBefore({ ask })).toEqual([]);
-  expect(ask).toHaveBeenCalledOnce();
+test('nobody is asked again once the broker is closed', async () => {
+  const { told, done } = asking(Infinity, AbortSignal.abort());
+  await done;
+  expect(told).toEqual([]);
 });
