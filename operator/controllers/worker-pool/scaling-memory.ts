@@ -8,18 +8,21 @@ import {
 } from '#core/scaling/decide.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
+type Seen = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'closedSlots'>;
+
 /** Remembers, by the key of each pool, how many pods were wanted and asked for. The next verdict depends on both. */
 export class ScalingMemory {
   readonly #histories = new Map<string, ScalingHistory>();
   readonly #asked = new Map<string, number>();
 
-  decide(key: string, spec: ScalingSpec | 'Paused', seen: PoolObservation, nowMs: number): ScalingVerdict {
+  decide(key: string, spec: ScalingSpec | 'Paused', seen: Seen, nowMs: number): ScalingVerdict {
+    if (spec === 'Paused') return pausedVerdict;
     const { currentReplicas: replicas, demand, closedSlots } = seen;
     const observation = { replicas, ...defined({ demand, closedSlots, asked: this.#asked.get(key) }) };
     const history = this.#histories.get(key);
-    const verdict = spec === 'Paused' ? pausedVerdict : decide(spec, observation, history, nowMs);
+    const verdict = decide(spec, observation, history, nowMs);
     // Work that was seen counts even if the verdict cannot be applied: the delays run from it. The first history waits
-    // for `noteApplied`, because it begins with the present number of pods, and a conflict would show that outdated.
+    // for `noteApplied`, because it begins with the present number of pods, which may be outdated until a write succeeds.
     if (history !== undefined) this.#histories.set(key, verdict.history);
     return verdict;
   }
