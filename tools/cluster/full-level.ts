@@ -69,7 +69,8 @@ async function joinNodes(launcher: Launcher, binary: string, slot: Slot, control
   await startKubeProxy({ launcher, binary, slot, controlPlane });
   await startDns({ launcher, binary, slot, controlPlane });
   await makeVolumes(controlPlane);
-  await Promise.all([untilNodesReady(controlPlane, kubelets), untilControllersWork(controlPlane.api)]);
+  await untilNodesReady(controlPlane, kubelets);
+  await untilControllersWork(controlPlane.api);
 }
 
 function assertMayRun(folder: string): void {

@@ -28,8 +28,8 @@ export function nodeCertificate(slot: Slot, node: NodeName): CertificateRequest 
 
 export interface StartedKubelet {
   readonly node: NodeName;
-  /** Whether it still runs. If not, it is started again, a few times. */
-  readonly keepRunning: () => boolean;
+  /** Starts it again if it has ended, a few times at most. */
+  readonly restartIfEnded: () => 'Runs' | 'Restarted' | 'GivenUp';
 }
 
 /** Starts this node's kubelet. `untilNodesReady` waits until the node has joined. */
@@ -55,12 +55,13 @@ export async function startKubelet(parts: ClusterParts, node: NodeName): Promise
   };
   let [pid, starts] = [launcher.launch(kubelet), 1];
   // All kubelets of a machine make their socket for device plugins at one fixed path. If two do so at once, one ends.
-  const keepRunning = (): boolean => {
-    if (isRunning(pid)) return true;
-    if (starts < MOST_STARTS) [pid, starts] = [launcher.launch(kubelet), starts + 1];
-    return false;
+  const restartIfEnded: StartedKubelet['restartIfEnded'] = () => {
+    if (isRunning(pid)) return 'Runs';
+    if (starts === MOST_STARTS) return 'GivenUp';
+    [pid, starts] = [launcher.launch(kubelet), starts + 1];
+    return 'Restarted';
   };
-  return { node, keepRunning };
+  return { node, restartIfEnded };
 }
 
 function kubeletConfiguration(home: string, slot: Slot, node: NodeName, pki: string): object {
@@ -123,24 +124,27 @@ type Node = {
 
 /** Resolves when all these nodes are Ready, and the GPU node has its GPUs. */
 export async function untilNodesReady(controlPlane: ControlPlane, kubelets: readonly StartedKubelet[]): Promise<void> {
-  const read = async (name: string): Promise<Node> =>
-    (await controlPlane.api.expect('GET', `/api/v1/nodes/${name}`)) as Node;
-  await Promise.all(
-    kubelets.map(({ node: name, keepRunning }) =>
-      until(`node ${name} is Ready`, 300_000, async () => {
-        if (!keepRunning()) throw new Error('its kubelet has ended');
-        const node = await read(name);
-        const isReady =
-          node.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
-        if (name !== 'gpu' || node.status.allocatable?.['nvidia.com/gpu'] === String(GPU_COUNT)) return isReady;
-        await advertiseGpus(controlPlane, name);
-        return false;
-      }).catch((error: unknown) => {
-        const reason = errorText(error);
-        throw new Error(`${reason}; its kubelet says:\n${tailOf(controlPlane.folder, `kubelet-${name}`)}`);
-      }),
-    ),
-  );
+  for (const { node, restartIfEnded } of kubelets) {
+    const kubelet = { state: restartIfEnded() };
+    try {
+      await until(`node ${node} is Ready`, 300_000, async () => {
+        kubelet.state = restartIfEnded();
+        return kubelet.state === 'Runs' ? isReady(controlPlane, node) : kubelet.state === 'GivenUp';
+      });
+      if (kubelet.state === 'GivenUp') throw new Error(`node ${node} does not start in ${MOST_STARTS} attempts`);
+    } catch (error) {
+      const said = tailOf(controlPlane.folder, `kubelet-${node}`);
+      throw new Error(`${errorText(error)}; its kubelet says:\n${said}`, { cause: error });
+    }
+  }
+}
+
+async function isReady(controlPlane: ControlPlane, name: NodeName): Promise<boolean> {
+  const { status } = (await controlPlane.api.expect('GET', `/api/v1/nodes/${name}`)) as Node;
+  if (name !== 'gpu' || status.allocatable?.['nvidia.com/gpu'] === String(GPU_COUNT))
+    return status.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true;
+  await advertiseGpus(controlPlane, name);
+  return false;
 }
 
 /** The kubelet does not change resources that it does not know, and offers them to pods. */
