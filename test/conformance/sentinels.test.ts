@@ -111,29 +111,23 @@ test('a client leaves a server that takes no more writes with its first refusal'
 
 test('a client follows each fail-over, and sends no command twice', async () => {
   const client = openClient(2);
-  const outcomes = { counted: 0, refused: 0 };
-  const count = async (): Promise<void> => {
-    await client.incr('key').then(
-      () => (outcomes.counted += 1),
-      () => (outcomes.refused += 1),
-    );
-  };
-  await count();
+  const push = (name: string): Promise<number | undefined> => client.rpush('list', name).catch(() => undefined);
+  expect(await push('before')).toBe(1);
   await watched.untilReplicated();
   const before = await watched.master();
   const changing = watched.killMaster();
   // Commands that come in the meantime wait or fail, and none comes twice.
-  await Promise.all([changing, count(), count()]);
-  // The master may have been killed between its word to the replica and that to the client.
-  let stored = 0;
-  await expect.poll(async () => (stored = Number(await client.get('key').catch(() => 0)))).toBeGreaterThan(0);
-  expect(stored).toBeLessThanOrEqual(outcomes.counted + outcomes.refused);
+  await Promise.all([changing, push('one'), push('two')]);
+  // The master may have been killed between its word to the replica and that to the client. So an answer says little.
+  let stored: readonly string[] = [];
+  await expect.poll(async () => (stored = await client.lrange('list', 0, -1).catch(() => []))).toContain('before');
+  expect(stored).toEqual([...new Set(stored)]);
   expect(await watched.master()).not.toBe(before);
   await watched.startKilled();
   await watched.untilReplicated();
   await watched.changeRoles();
   expect(await watched.master()).toBe(before);
-  await expect.poll(() => client.incr('key').catch(() => undefined)).toBe(stored + 1);
+  await expect.poll(() => push('after')).toBe(stored.length + 1);
 });
 
 test('a client that only listens leaves a master that hangs, once another client has left it', async () => {

@@ -54,9 +54,10 @@ export class MemoryConsumer implements Consumer {
 
   async settle(batch: readonly Settlement[]): Promise<void> {
     const { broker, results } = this.#options;
-    for (const { publications, results: writes, deadLetters, tag } of batch) {
+    for (const { publications, results: writes, deadLetters, tag, isRetry = false } of batch) {
+      if (isRetry) await results.store(writes);
       await broker.publish(publications);
-      await results.store(writes);
+      if (!isRetry) await results.store(writes);
       broker.dead.push(...deadLetters);
       if (tag === undefined) continue;
       broker.release(tag);

@@ -37,7 +37,8 @@ export interface RedisSettlementsOptions extends SettlementPorts {
 
 /**
  * Sends and stores what tasks leave behind. If one server has messages and results, that is one call. Otherwise
- * publications come first and the release last, in Celery's order. After a crash in between, the task runs again.
+ * publications come first and the release last, in Celery's order; only `RETRY` comes before them. After a crash in
+ * between, the task runs again.
  */
 export class RedisSettlements {
   readonly #options: RedisSettlementsOptions;
