@@ -44,7 +44,9 @@ async function openLab(): Promise<{ cluster: BorrowedCluster; api: FaultyApi }> 
 }
 
 async function operate({ chart }: BorrowedCluster, options: TestOperatorOptions = {}): Promise<RunningOperator> {
-  const operator = await startTestOperator(chart, { ...options, environment: { ARPEGGIO_LOG_LEVEL: 'error' } });
+  // An operator with the name of the leader would lead at once, as if its container had restarted.
+  const environment = { ARPEGGIO_LOG_LEVEL: 'error', ARPEGGIO_POD_NAME: `operator-${randomUUID()}` };
+  const operator = await startTestOperator(chart, { ...options, environment });
   stops.push(() => operator.stop());
   return operator;
 }
