@@ -1,4 +1,5 @@
 import { stringifyJson } from '#core/base/json-text.ts';
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 
 /** What operators wrote about one Workflow. */
@@ -9,6 +10,8 @@ export interface WritesOf {
   events: number;
   /** Changes of its spec, the creation not counted. */
   wishes: number;
+  /** How often its status began to name a pool that cannot run its pods. */
+  stuckPools: number;
   /** When its status last said that it has ended. */
   endedAtMs: number | undefined;
 }
@@ -35,13 +38,22 @@ export class ApiWrites {
     const { uid = '', generation } = object.metadata;
     const known = this.#byUid.get(uid);
     if (known === undefined || before === undefined) {
-      this.#byUid.set(uid, { createdAtMs: nowMs, statuses: 0, events: 0, wishes: 0, endedAtMs: undefined });
+      this.#byUid.set(uid, {
+        createdAtMs: nowMs,
+        statuses: 0,
+        events: 0,
+        wishes: 0,
+        stuckPools: 0,
+        endedAtMs: undefined,
+      });
       return;
     }
     if (generation !== before.metadata.generation) known.wishes += 1;
     if (stringifyJson(object.status ?? null) === stringifyJson(before.status ?? null)) return;
     known.statuses += 1;
-    const { finishedAt } = object.status as { readonly finishedAt?: string };
+    const { finishedAt, stuckPool } = object.status as WorkflowStatus;
+    if (stuckPool !== undefined && stuckPool !== (before.status as WorkflowStatus | undefined)?.stuckPool)
+      known.stuckPools += 1;
     known.endedAtMs = finishedAt === undefined ? undefined : (known.endedAtMs ?? nowMs);
   }
 }

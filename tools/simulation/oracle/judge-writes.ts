@@ -24,10 +24,11 @@ const disturbing =
 
 /** The API server is written to seldom, and people are told little: never one event for each task. `reports`: tasks tell how far they are. */
 export function judgeWrites(key: string, writes: WritesOf, struck: readonly Struck[], reports = false): void {
-  const { createdAtMs, endedAtMs, statuses, events, wishes } = writes;
+  const { createdAtMs, endedAtMs, statuses, events, wishes, stuckPools } = writes;
   if (endedAtMs === undefined) return;
   const disturbances = struck.filter((fault) => disturbing.test(fault.key)).length;
-  const allowedEvents = mostEvents + wishes * perWish.events + disturbances * perDisturbance.events;
+  // A pool whose pods die again and again is stuck anew each time. The bound on all writes, below, holds all the same.
+  const allowedEvents = mostEvents + stuckPools + wishes * perWish.events + disturbances * perDisturbance.events;
   if (events > allowedEvents) {
     throw new Violation('P11', `${key}: ${events} events were written, and ${allowedEvents} at most are worth telling`);
   }
