@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { ROOT } from '../command.ts';
 import type { Kubectl } from './kubectl.ts';
 import type { Observation } from './observation.ts';
@@ -36,6 +36,6 @@ export class Steering {
     const where = ['patch', 'workflow', steeredWorkflow, '-n', this.#namespace];
     await this.#kubectl.run([...where, '--type', 'merge', '--patch-file', patch]);
     this.#done += 1;
-    return `patched with ${patch.slice(ROOT.length)}`;
+    return `patched with ${relative(ROOT, patch)}`;
   }
 }

@@ -22,7 +22,7 @@ test('the example is cancelled, asked for again and let go, each once and when i
   const said: (string | undefined)[] = [];
   for (const state of states) said.push(await steering.attend(seeing(state)));
   expect(await steering.attend(nothingSeen)).toBeUndefined();
-  const steps = ['cancel', 'retry', 'resume'].map((name) => `patched with /examples/steered/${name}.json`);
+  const steps = ['cancel', 'retry', 'resume'].map((name) => `patched with examples/steered/${name}.json`);
   expect(said.filter((each) => each !== undefined)).toEqual(steps);
   expect(said.indexOf(steps[1])).toBe(4);
   expect([files.length, files.every((file) => existsSync(file)), steering.isDone]).toEqual([3, true, true]);
