@@ -51,9 +51,13 @@ export class ApiWrites {
     if (generation !== before.metadata.generation) known.wishes += 1;
     if (stringifyJson(object.status ?? null) === stringifyJson(before.status ?? null)) return;
     known.statuses += 1;
-    const { finishedAt, stuckPool } = object.status as WorkflowStatus;
-    if (stuckPool !== undefined && stuckPool !== (before.status as WorkflowStatus | undefined)?.stuckPool)
-      known.stuckPools += 1;
+    const { finishedAt } = object.status as WorkflowStatus;
+    if (isNewlyStuck(object, before)) known.stuckPools += 1;
     known.endedAtMs = finishedAt === undefined ? undefined : (known.endedAtMs ?? nowMs);
   }
+}
+
+function isNewlyStuck(object: StoredObject, before: StoredObject): boolean {
+  const [is, was] = [object, before].map(({ status }) => (status as WorkflowStatus | undefined)?.stuckPool);
+  return is !== undefined && is !== was;
 }

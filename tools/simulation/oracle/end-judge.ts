@@ -59,7 +59,7 @@ export class EndJudge {
 
   #circumstancesOf({ wasSuspended, canvas }: WorkflowCase): Circumstances {
     const { isElsewhere, queueComesLate, latencyMs, size } = this.#world.swarm;
-    const { losses, hasLostData } = this.#world.oracle;
+    const { losses, hasLostData, wasQueueFull } = this.#world.oracle;
     const isHeld = wasSuspended || canvas.maxParallel !== undefined || size.wide > 0 || this.#isQueueSlow;
     return {
       mayLose: this.#struck(losing),
@@ -68,7 +68,7 @@ export class EndJudge {
       latencyMs,
       slowCallsAtMs: this.#world.faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
       // Whoever watches every call may crash its caller.
-      isPrompt: !queueComesLate && !isHeld && this.#world.options.effects === undefined,
+      isPrompt: !queueComesLate && !isHeld && !wasQueueFull && this.#world.options.effects === undefined,
     };
   }
 

@@ -20,7 +20,7 @@ import { stageOf } from './ended-run.ts';
 import { judgeChange } from './judge-change.ts';
 import { same, Violation } from './violation.ts';
 import { TurnJudge } from './turn-judge.ts';
-import { mostWaiting, type WindowCircumstances } from './window-size.ts';
+import { mostWaiting, usualWindow, type WindowCircumstances } from './window-size.ts';
 import type { Sent, WorkflowCase } from './workflow-case.ts';
 
 type Change = Parameters<StoreWitness['advanced']>[0];
@@ -59,6 +59,8 @@ export class Oracle implements StoreWitness {
   violation: Violation | undefined;
   /** Times that Redis forgot something: what stood before may be said again, and messages may be sent again. */
   losses = 0;
+  /** A queue had no room at some time, so tasks that were due may have been held back. */
+  wasQueueFull = false;
   /** By task id: the losses when its message was last put into an outbox. */
   readonly #lossesWhenMade = new Map<string, number>();
   readonly #byRun48 = new Map<string, WorkflowCase>();
@@ -114,6 +116,9 @@ export class Oracle implements StoreWitness {
     const found = this.cases.find((each) => each.uid === uid);
     if (found === undefined) return;
     if (found.stored !== undefined && stageOf(found, found.stored) === 'Ended') found.endedBeforeLoss = found.stored;
+    // A second leader replaces what the first has written back, and with it all that was computed again since.
+    if (found.lossesWhenRestored === this.losses) found.sentBeforeReplaced = found.sent.length;
+    found.lossesWhenRestored = this.losses;
     found.stored = after;
     for (const [at, text] of kept) if (typeof text === 'string') found.keptEver.set(at, text);
   }
@@ -212,6 +217,7 @@ export class Oracle implements StoreWitness {
   ): void {
     const { nowMs, isCalm } = this.#surroundings;
     const runs = this.cases.length;
+    this.wasQueueFull ||= count >= Math.min(usualWindow(slots.least), usualWindow(slots.most));
     if (count <= mostWaiting({ slots, takenLately: 0, handedBack, runs }) || !isCalm()) return;
     // What is deleted takes up no room any more, and is taken back a moment later.
     if (this.cases.some(({ deletedAtMs }) => deletedAtMs > nowMs() - paceMs)) return;

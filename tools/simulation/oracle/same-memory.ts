@@ -4,7 +4,9 @@ import type { Execution, Sent } from './workflow-case.ts';
 /** What was made before Redis forgot something may tell of values that are forgotten and were made again. */
 export function isOfThisMemory(each: Execution, { workflow, losses }: EndedRun): boolean {
   if (losses === 0) return true;
-  return workflow.sent.every((sent) => !isSameAttempt(sent, each) || (sent.lossesWhenMade ?? sent.losses) === losses);
+  const isLatest = (sent: Sent, at: number): boolean =>
+    at >= workflow.sentBeforeReplaced && (sent.lossesWhenMade ?? sent.losses) === losses;
+  return workflow.sent.every((sent, at) => !isSameAttempt(sent, each) || isLatest(sent, at));
 }
 
 function isSameAttempt(one: Sent, other: Execution): boolean {

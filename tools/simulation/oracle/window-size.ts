@@ -12,10 +12,15 @@ export interface WindowCircumstances {
   readonly runs: number;
 }
 
+/** With so many messages waiting, a queue may take no more for a time. */
+export function usualWindow(slots: number): number {
+  return slots === 0 ? unservedWindow : 2 * slots + 16;
+}
+
 /** How many messages may wait in a queue, for an operator that knows of as many slots as that. */
 export function mostWaiting({ slots: { least, most }, takenLately, handedBack, runs }: WindowCircumstances): number {
   const mostWith = (slots: number): number => {
-    const usual = slots === 0 ? unservedWindow : 2 * slots + 16;
+    const usual = usualWindow(slots);
     // Runs that have little to do need not wait for room, for half of the slots.
     const ahead = slots === 0 ? 0 : Math.max(1, Math.floor(slots / 2));
     // Free slots take as many at once; and runs that turn in the same moment may each take the place that one message left.

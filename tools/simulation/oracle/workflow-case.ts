@@ -106,6 +106,10 @@ export class WorkflowCase {
   storedAtEnd: StoredRun | undefined;
   /** The same when it had ended and was written back after a loss of data. */
   endedBeforeLoss: StoredRun | undefined;
+  /** Times that Redis had forgotten something when its run was last written back. */
+  lossesWhenRestored: number | undefined;
+  /** How many of `sent` there were when its run was written back a second time after one loss. */
+  sentBeforeReplaced = 0;
   /** When its run was first begun. */
   begunAtMs = Infinity;
   #plan: Plan | undefined;

@@ -12,3 +12,13 @@ test('a leader may show the end that it saw, while a second one runs the lost ru
   expect(JSON.stringify(struck), 'this seed no longer draws both faults').toMatch(/TwoLeaders.*ValuesLost/);
   expect(violation).toBeUndefined();
 });
+
+test('a callback may have a result that was computed again, before a second leader wrote back the earlier one', async () => {
+  const { violation, struck } = await runSeed(285_320, {});
+  expect(JSON.stringify(struck), 'this seed no longer draws both faults').toMatch(/TwoLeaders.*RedisWiped/);
+  expect(violation).toBeUndefined();
+});
+
+test('a task that is due may wait for room in its queue, which narrow runs have filled together', async () => {
+  expect((await runSeed(258_580, {})).violation).toBeUndefined();
+});
