@@ -25,5 +25,7 @@ export async function revokedBefore(
     revoked([...news]);
     if (answers.length >= heard) return;
   }
-  throw new BrokerUnavailable(`a worker was asked ${mostQuestions} times what was revoked, and did not answer`);
+  throw new BrokerUnavailable(
+    `the workers were asked ${mostQuestions} times what was revoked, and never all answered in time`,
+  );
 }

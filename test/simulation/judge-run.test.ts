@@ -35,7 +35,14 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
   const slots = encodeSlot({ state: 'Succeeded', lost: 0, carried: false, attempt: 0, atTicks: 0 });
   const texts = new Map(kept === undefined ? [] : [[0, kept as JsonText]]);
   const stored = { head, slots, kept: texts, maps: new Map(), ledger: new Map(), outbox: [] };
-  const calm = { mayLose: false, mayRepeat: false, latencyMs: 1, slowCallsAtMs: [], isPrompt: false };
+  const calm = {
+    mayLose: false,
+    mayRepeat: false,
+    latencyMs: 1,
+    slowCallsAtMs: [],
+    isPrompt: false,
+    wasQueueFull: false,
+  };
   return { workflow, run: { uid: '', run48: '' }, stored, losses, ...calm };
 }
 

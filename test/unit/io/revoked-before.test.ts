@@ -20,7 +20,7 @@ test('a worker that is too busy to say what was revoked is asked again, and hold
 
 test('a worker that never answers is given up, and that is said', async () => {
   const { told, done } = asking(Infinity);
-  await expect(done).rejects.toThrow('a worker was asked 15 times what was revoked');
+  await expect(done).rejects.toThrow('the workers were asked 15 times what was revoked');
   expect(told).toHaveLength(15);
 });
 

@@ -52,7 +52,7 @@ export class ApiWrites {
     if (stringifyJson(object.status ?? null) === stringifyJson(before.status ?? null)) return;
     known.statuses += 1;
     const { finishedAt } = object.status as WorkflowStatus;
-    if (isNewlyStuck(object, before)) known.stuckPools += 1;
+    known.stuckPools += Number(isNewlyStuck(object, before));
     known.endedAtMs = finishedAt === undefined ? undefined : (known.endedAtMs ?? nowMs);
   }
 }

@@ -66,9 +66,10 @@ export class EndJudge {
       mayRepeat: isElsewhere || this.#struck(['MessageRepeated']) || hasLostData,
       losses,
       latencyMs,
+      wasQueueFull,
       slowCallsAtMs: this.#world.faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
       // Whoever watches every call may crash its caller.
-      isPrompt: !queueComesLate && !isHeld && !wasQueueFull && this.#world.options.effects === undefined,
+      isPrompt: !queueComesLate && !isHeld && this.#world.options.effects === undefined,
     };
   }
 

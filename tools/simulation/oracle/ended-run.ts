@@ -21,6 +21,8 @@ export interface Circumstances {
   readonly slowCallsAtMs: readonly number[];
   /** Nothing but time kept its tasks from being sent. */
   readonly isPrompt: boolean;
+  /** A queue had no room at some time, however few tasks this run has. */
+  readonly wasQueueFull: boolean;
 }
 
 /** A run that ended, as its store holds it. */
