@@ -22,3 +22,9 @@ test('a callback may have a result that was computed again, before a second lead
 test('a task that is due may wait for room in its queue, which narrow runs have filled together', async () => {
   expect((await runSeed(258_580, {})).violation).toBeUndefined();
 });
+
+test('the only operator leads again if it restarts in the very moment in which a new leader is looked for', async () => {
+  const { violation, struck } = await runSeed(144_480_048, {});
+  expect(JSON.stringify(struck), 'this seed no longer draws the crash').toContain('OperatorCrash');
+  expect(violation).toBeUndefined();
+});

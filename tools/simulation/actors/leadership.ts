@@ -87,7 +87,9 @@ export class Leadership implements Leading {
       if (operator !== this.#leader) this.#learn(operator, 1_000);
     }
     timeline.in(leaseMs * 2, this.#actor, 'someone leads', () => {
-      if (this.#leader === undefined || this.#leader.actor.isDead) this.#give(this.#standbys()[0]);
+      const [next] = this.#standbys();
+      // Without a standby the Lease stays with the dead leader, whose pod is about to start again.
+      if (next !== undefined && (this.#leader === undefined || this.#leader.actor.isDead)) this.#give(next);
     });
   }
 
