@@ -41,7 +41,7 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
     latencyMs: 1,
     slowCallsAtMs: [],
     isPrompt: false,
-    wasQueueFull: false,
+    firstFullAtMs: Infinity,
   };
   return { workflow, run: { uid: '', run48: '' }, stored, losses, ...calm };
 }

@@ -59,14 +59,14 @@ export class EndJudge {
 
   #circumstancesOf({ wasSuspended, canvas }: WorkflowCase): Circumstances {
     const { isElsewhere, queueComesLate, latencyMs, size } = this.#world.swarm;
-    const { losses, hasLostData, wasQueueFull } = this.#world.oracle;
+    const { losses, hasLostData, firstFullAtMs } = this.#world.oracle;
     const isHeld = wasSuspended || canvas.maxParallel !== undefined || size.wide > 0 || this.#isQueueSlow;
     return {
       mayLose: this.#struck(losing),
       mayRepeat: isElsewhere || this.#struck(['MessageRepeated']) || hasLostData,
       losses,
       latencyMs,
-      wasQueueFull,
+      firstFullAtMs,
       slowCallsAtMs: this.#world.faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
       // Whoever watches every call may crash its caller.
       isPrompt: !queueComesLate && !isHeld && this.#world.options.effects === undefined,

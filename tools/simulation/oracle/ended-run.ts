@@ -21,8 +21,8 @@ export interface Circumstances {
   readonly slowCallsAtMs: readonly number[];
   /** Nothing but time kept its tasks from being sent. */
   readonly isPrompt: boolean;
-  /** A queue had no room at some time, however few tasks this run has. */
-  readonly wasQueueFull: boolean;
+  /** When a queue first had no room, however few tasks this run has; virtual time. */
+  readonly firstFullAtMs: number;
 }
 
 /** A run that ended, as its store holds it. */

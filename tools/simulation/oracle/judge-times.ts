@@ -42,7 +42,7 @@ function judgeSent(ended: EndedRun, reference: Reference, sent: Sent): void {
   const name = `attempt ${sent.attempt} of ${keyOf(sent.step, sent.member)}`;
   if (sent.atMs < due.fromMs - earlyMs(ended, sent.atMs))
     throw new Violation('P15', `${name} was sent at ${textOf(sent.atMs)} and is due at ${textOf(due.fromMs)}`);
-  if (sent.isCalm && ended.isPrompt && !ended.wasQueueFull && sent.atMs > due.toMs + lateMs(ended))
+  if (sent.isCalm && ended.isPrompt && sent.atMs <= ended.firstFullAtMs && sent.atMs > due.toMs + lateMs(ended))
     throw new Violation('P15', `${name} was sent at ${textOf(sent.atMs)} and was due at ${textOf(due.toMs)}`);
 }
 

@@ -59,8 +59,8 @@ export class Oracle implements StoreWitness {
   violation: Violation | undefined;
   /** Times that Redis forgot something: what stood before may be said again, and messages may be sent again. */
   losses = 0;
-  /** A queue had no room at some time, so tasks that were due may have been held back. */
-  wasQueueFull = false;
+  /** When a queue first had no room. From then on, tasks that were due may have been held back. */
+  firstFullAtMs = Infinity;
   /** By task id: the losses when its message was last put into an outbox. */
   readonly #lossesWhenMade = new Map<string, number>();
   readonly #byRun48 = new Map<string, WorkflowCase>();
@@ -217,7 +217,8 @@ export class Oracle implements StoreWitness {
   ): void {
     const { nowMs, isCalm } = this.#surroundings;
     const runs = this.cases.length;
-    this.wasQueueFull ||= count >= Math.min(usualWindow(slots.least), usualWindow(slots.most));
+    if (count >= Math.min(usualWindow(slots.least), usualWindow(slots.most)))
+      this.firstFullAtMs = Math.min(this.firstFullAtMs, nowMs());
     if (count <= mostWaiting({ slots, takenLately: 0, handedBack, runs }) || !isCalm()) return;
     // What is deleted takes up no room any more, and is taken back a moment later.
     if (this.cases.some(({ deletedAtMs }) => deletedAtMs > nowMs() - paceMs)) return;
