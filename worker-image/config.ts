@@ -1,12 +1,12 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { parseConnection, type Connection } from '#core/resources/connection.ts';
-import type { ObjectStoreAccount } from '#core/resources/value-address.ts';
-import { valueVolumePath } from '#core/resources/value-volume.ts';
+import { parseConnection, type Connection } from '#core/connection/connection.ts';
+import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
+import { valueVolumePath } from '#core/connection/value-volume.ts';
 import { traceRatioOf } from '#core/telemetry/trace.ts';
 import type { ThreadLimits } from './runtime/thread-slot.ts';
-import { connectionKeys } from '#core/resources/connection.ts';
+import { connectionKeys } from '#core/connection/connection.ts';
 
 /**
  * The worker's configuration is missing or invalid. The message names the environment variable and says how to fix it.

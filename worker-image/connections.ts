@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis';
 import { LogicalClock } from '#core/celery/logical-clock.ts';
-import { isSameServer, serverText, type RedisAddress } from '#core/resources/redis-address.ts';
+import { isSameServer, serverText, type RedisAddress } from '#core/connection/redis-address.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openConsumer, type WorkerBroker } from '#io/brokers/open-consumer.ts';

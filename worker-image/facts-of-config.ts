@@ -1,4 +1,4 @@
-import type { RedisAddress } from '#core/resources/redis-address.ts';
+import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { RESULT_EXPIRES_SECONDS } from '#io/results/redis/redis-result-store.ts';
 import manifest from '../package.json' with { type: 'json' };
 import type { Config } from './config.ts';

@@ -1,4 +1,4 @@
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { CeleryEvent } from '#core/celery/event.ts';
 import type { Consumer } from './broker.ts';
 import { openAmqp } from './rabbitmq/amqp-transport.ts';

@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
-import type { Connection } from '#core/resources/connection.ts';
+import type { Connection } from '#core/connection/connection.ts';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { processTimers, rest } from '../process-timers.ts';
 import type { ServerFailure } from '../server-failure.ts';
 import { ConnectionBlocked, describeAmqpFailure } from './rabbitmq/amqp-failure.ts';

@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis';
 import { errorText } from '#core/base/error-text.ts';
-import type { SentinelHost, Sentinels } from '#core/resources/sentinels.ts';
+import type { SentinelHost, Sentinels } from '#core/connection/sentinels.ts';
 import { boundReplies } from './bound-replies.ts';
 import type { Guard } from './guarded-connector.ts';
 import { describeRedisFailure, NoMaster, type RedisFailure } from './redis-failure.ts';

@@ -2,7 +2,7 @@ import { lookup as resolve, type LookupAddress, type LookupOptions } from 'node:
 import { connect, isIP, type LookupFunction } from 'node:net';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 import { AbstractConnector, type RedisOptions } from 'ioredis';
-import { isSpecialAddress } from '#core/resources/special-address.ts';
+import { isSpecialAddress } from '#core/connection/special-address.ts';
 
 /** A host name leads to an address to which its author may not direct this program. */
 export class AddressNotAllowed extends Error {

@@ -1,5 +1,5 @@
 import { Redis } from 'ioredis';
-import type { RedisAddress } from '#core/resources/redis-address.ts';
+import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { settingsFor } from './address-settings.ts';
 import { boundReplies } from './bound-replies.ts';
 

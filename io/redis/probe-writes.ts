@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import type { RedisAddress } from '#core/resources/redis-address.ts';
+import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { describeRedisFailure, type RedisFailure } from './redis-failure.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { serverText, type RedisAddress } from '#core/resources/redis-address.ts';
+import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
 import { connectFailures, firstErrorText, type FailureRow, type ServerFailure } from '../server-failure.ts';
 import { notPermitted } from './not-permitted.ts';
 

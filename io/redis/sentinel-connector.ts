@@ -1,8 +1,8 @@
 import { connect, Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { AbstractConnector, type RedisOptions } from 'ioredis';
-import { isAllowedHost, isNamedHost } from '#core/resources/allowed-hosts.ts';
-import type { Sentinels } from '#core/resources/sentinels.ts';
+import { isAllowedHost, isNamedHost } from '#core/connection/allowed-hosts.ts';
+import type { Sentinels } from '#core/connection/sentinels.ts';
 import { findMaster, type MasterPlace } from './find-master.ts';
 import { guardedLookup, type Guard } from './guarded-connector.ts';
 import { NoMaster } from './redis-failure.ts';

@@ -1,5 +1,5 @@
 import type { RedisOptions } from 'ioredis';
-import type { RedisAddress } from '#core/resources/redis-address.ts';
+import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { guardedConnector, type Guard } from './guarded-connector.ts';
 import { tlsSettings } from './tls-settings.ts';
 

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import type { RedisAddress } from '#core/resources/redis-address.ts';
+import type { RedisAddress } from '#core/connection/redis-address.ts';
 
 /** The TLS settings for a server. `ca`: PEM of the authority to trust; if undefined, the public ones. */
 export function tlsSettings(

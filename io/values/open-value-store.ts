@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import type { Timers } from '#core/base/timers.ts';
-import type { Connection } from '#core/resources/connection.ts';
-import type { ObjectStoreAccount } from '#core/resources/value-address.ts';
+import type { Connection } from '#core/connection/connection.ts';
+import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
 import { BookedValueStore, ValueBooks } from './redis/value-books.ts';
 import { S3ValueStore } from './s3/s3-value-store.ts';
 import type { ValueStore } from './value-store.ts';

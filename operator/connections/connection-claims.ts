@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { serverText, type RedisAddress } from '#core/resources/redis-address.ts';
+import { serverText, type RedisAddress } from '#core/connection/redis-address.ts';
 import { abandonedBy, claimDatabase, claimKey, endClaim, reportClaim, type Claimant } from '#io/redis/claim.ts';
 import type { ConnectionFailure } from './connection-state.ts';
 

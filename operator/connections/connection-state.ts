@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import type { Connection } from '#core/resources/connection.ts';
+import type { Connection } from '#core/connection/connection.ts';
 import type { OpenCourier } from '#io/brokers/open.ts';
 import type { RedisOperatorBroker } from '#io/brokers/redis/redis-operator-broker.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';

@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { isSameServer, type RedisAddress } from '#core/resources/redis-address.ts';
+import { isSameServer, type RedisAddress } from '#core/connection/redis-address.ts';
 import { openOperatorBroker } from '#io/brokers/open.ts';
 import { connectRedis } from '#io/redis/connect-redis.ts';
 import { probeServer, type RedisServer } from '#io/redis/probe-server.ts';

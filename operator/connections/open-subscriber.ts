@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
-import type { Connection } from '#core/resources/connection.ts';
-import type { RedisAddress } from '#core/resources/redis-address.ts';
+import type { Connection } from '#core/connection/connection.ts';
+import type { RedisAddress } from '#core/connection/redis-address.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import type { ConnectionRef } from './connection-state.ts';
 

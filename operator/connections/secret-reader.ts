@@ -1,5 +1,5 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { type Connection, connectionSecretType, parseConnection } from '#core/resources/connection.ts';
+import { type Connection, connectionSecretType, parseConnection } from '#core/connection/connection.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';

@@ -1,8 +1,8 @@
 import type { V1KeyToPath, V1Volume } from '@kubernetes/client-node';
-import type { Connection } from '#core/resources/connection.ts';
-import { sentinelKeys } from '#core/resources/sentinel-keys.ts';
-import { valueKeys } from '#core/resources/value-address.ts';
-import { valueVolumePath } from '#core/resources/value-volume.ts';
+import type { Connection } from '#core/connection/connection.ts';
+import { sentinelKeys } from '#core/connection/sentinel-keys.ts';
+import { valueKeys } from '#core/connection/value-address.ts';
+import { valueVolumePath } from '#core/connection/value-volume.ts';
 import type { Deployment } from '../observed/observed-objects.ts';
 import type { Desired } from './desired.ts';
 

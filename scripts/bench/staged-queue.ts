@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { parseAmqpAddress } from '#core/resources/amqp-address.ts';
+import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 
 /** A queue that is filled before its worker sees the first message. */

@@ -1,5 +1,5 @@
 import { resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
-import { connectionKeys, connectionSecretType } from '#core/resources/connection.ts';
+import { connectionKeys, connectionSecretType } from '#core/connection/connection.ts';
 import { buildCustomResourceDefinition } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { isShapeRule } from '#core/resources/crd/worded-schema.ts';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
-import { connectionKeys } from '#core/resources/connection.ts';
+import { connectionKeys } from '#core/connection/connection.ts';
 import { buildCustomResourceDefinition } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { commandOptions } from '#cli/command.ts';

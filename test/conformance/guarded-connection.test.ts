@@ -2,7 +2,7 @@ import { createServer, type Server } from 'node:net';
 import type { LookupAddress } from 'node:dns';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
-import { parseConnection } from '#core/resources/connection.ts';
+import { parseConnection } from '#core/connection/connection.ts';
 import { connectRedis } from '#io/redis/connect-redis.ts';
 import type { Guard } from '#io/redis/guarded-connector.ts';
 import { describeRedisFailure } from '#io/redis/redis-failure.ts';

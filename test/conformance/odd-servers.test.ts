@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { parseConnection } from '#core/resources/connection.ts';
+import { parseConnection } from '#core/connection/connection.ts';
 import { openConnection } from '#operator/connections/open-connection.ts';
 import { startBoundProcess } from '../support/bound-process.ts';
 import { freePort } from '../../tools/cluster/free-port.ts';

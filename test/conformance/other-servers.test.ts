@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { parseConnection } from '#core/resources/connection.ts';
+import { parseConnection } from '#core/connection/connection.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { probeAmqp } from '#io/brokers/rabbitmq/probe-amqp.ts';

@@ -1,7 +1,7 @@
 import { createServer, type AddressInfo, type Server } from 'node:net';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { parseConnection, type Connection } from '#core/resources/connection.ts';
+import { parseConnection, type Connection } from '#core/connection/connection.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { openConnection } from '#operator/connections/open-connection.ts';
 import { callRedis } from '../support/redis-call.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { parseValueAddress, type ObjectStoreAddress } from '#core/resources/value-address.ts';
+import { parseValueAddress, type ObjectStoreAddress } from '#core/connection/value-address.ts';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import { ValueStoreFailure, type ValuePlace, type ValueStore } from '#io/values/value-store.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { parseValueAddress } from '#core/resources/value-address.ts';
+import { parseValueAddress } from '#core/connection/value-address.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import type { RunningOperator } from '#operator/operator.ts';

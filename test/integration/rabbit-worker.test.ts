@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { booksPrefix } from '#core/resources/amqp-broker.ts';
+import { booksPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { runPython } from '../support/celery.ts';
 import { gatesOfFile } from '../support/gates-of-file.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { booksPrefix } from '#core/resources/amqp-broker.ts';
+import { booksPrefix } from '#core/connection/amqp-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';

@@ -3,7 +3,7 @@ import { afterEach, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { markRequeued } from '#core/celery/redelivery.ts';
-import { booksPrefix } from '#core/resources/amqp-broker.ts';
+import { booksPrefix } from '#core/connection/amqp-broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { gatesOfFile } from '../support/gates-of-file.ts';

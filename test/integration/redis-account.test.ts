@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { parseConnection } from '#core/resources/connection.ts';
+import { parseConnection } from '#core/connection/connection.ts';
 import { openConnection } from '#operator/connections/open-connection.ts';
 import { clientPrograms, controlPlaneBinary } from '../../tools/cluster/binary.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';

@@ -10,7 +10,7 @@ import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { slotCount } from '#core/workflow/state/layout.ts';
 import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { summarise, type Summary } from '#core/workflow/status/summary.ts';
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import {
   operatorBrokerOnRabbit,

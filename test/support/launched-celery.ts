@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Redis } from 'ioredis';
 import { workerLauncher } from '#core/celery/worker-launcher.ts';
-import { parseAmqpAddress } from '#core/resources/amqp-address.ts';
-import { booksPrefix } from '#core/resources/amqp-broker.ts';
+import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
+import { booksPrefix } from '#core/connection/amqp-broker.ts';
 import { startBoundProcess, type BoundProcess } from './bound-process.ts';
 import { celeryPython, moduleOf, type CeleryOptions } from './celery.ts';
 

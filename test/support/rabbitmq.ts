@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, vi } from 'vitest';
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { manageRabbit, type ManagementMethod } from './rabbitmq-management.ts';
 import type { RabbitPorts } from './rabbitmq-process.ts';
 import type { RabbitRelease } from './rabbitmq-program.ts';

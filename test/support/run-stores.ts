@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis';
 import { shardOf } from '#core/base/task-id.ts';
-import { parseRedisAddress } from '#core/resources/redis-address.ts';
+import { parseRedisAddress } from '#core/connection/redis-address.ts';
 import { openRedis } from '#io/redis/open-redis.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';

@@ -1,5 +1,5 @@
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
-import type { RedisAddress } from '#core/resources/redis-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
+import type { RedisAddress } from '#core/connection/redis-address.ts';
 import type { HeartData } from './heart.ts';
 
 /** The `workerData` of the lease thread. */

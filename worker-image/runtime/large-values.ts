@@ -13,7 +13,7 @@ import {
 } from '#core/celery/large-value.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { goneValue } from '#core/resources/value-store-refusals.ts';
+import { goneValue } from '#core/connection/value-store-refusals.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { ValueStoreFailure, type ValueStore } from '#io/values/value-store.ts';
 import { pause, type WorkerClock } from './worker-clock.ts';

@@ -1,5 +1,5 @@
 import { limits } from '../../base/limits.ts';
-import { goneValue, otherRefusals, refusalsOfStores } from '../../resources/value-store-refusals.ts';
+import { goneValue, otherRefusals, refusalsOfStores } from '#core/connection/value-store-refusals.ts';
 import { givenValuesHeader, givenValuesTask, markKey, urlKey, valuesAboveHeader } from '../large-value.ts';
 
 /**

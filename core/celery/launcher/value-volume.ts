@@ -1,5 +1,5 @@
-import { goneValue } from '../../resources/value-store-refusals.ts';
-import { valueVolumePath, volumeTroubles } from '../../resources/value-volume.ts';
+import { goneValue } from '#core/connection/value-store-refusals.ts';
+import { valueVolumePath, volumeTroubles } from '#core/connection/value-volume.ts';
 
 /** Large values as files of a volume, as Arpeggio's own workers store them (`io/values/volume/`). */
 export const valueVolume = String.raw`

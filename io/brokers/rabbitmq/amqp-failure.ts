@@ -1,4 +1,4 @@
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { connectFailures, firstErrorText, type FailureRow, type ServerFailure } from '../../server-failure.ts';
 import { BrokerUnavailable } from '../broker.ts';
 

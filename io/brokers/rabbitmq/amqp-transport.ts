@@ -1,5 +1,5 @@
 import type { ConfirmChannel } from 'amqplib';
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { Guard } from '../../redis/guarded-connector.ts';
 import { dial } from './dial.ts';
 import { LiveChannel } from './live-channel.ts';

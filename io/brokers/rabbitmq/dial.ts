@@ -1,7 +1,7 @@
 import { isIP, type LookupFunction } from 'node:net';
 import { connect, type ChannelModel, type Options } from 'amqplib';
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
-import { isSpecialAddress } from '#core/resources/special-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
+import { isSpecialAddress } from '#core/connection/special-address.ts';
 import { AddressNotAllowed, guardedLookup, type Guard } from '../../redis/guarded-connector.ts';
 import { readHeadersOf } from './content-header.ts';
 

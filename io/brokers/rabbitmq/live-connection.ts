@@ -1,6 +1,6 @@
 import type { ChannelModel } from 'amqplib';
 import { backoffMs } from '#core/base/backoff.ts';
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { rest, processTimers } from '../../process-timers.ts';
 import { describeAmqpFailure } from './amqp-failure.ts';
 import { closeAmqp } from './close-amqp.ts';

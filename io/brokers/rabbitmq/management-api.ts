@@ -2,10 +2,10 @@ import { request as requestHttp, type IncomingMessage, type RequestOptions } fro
 import { request as requestHttps } from 'node:https';
 import { isIP } from 'node:net';
 import { limits } from '#core/base/limits.ts';
-import type { AmqpAddress } from '#core/resources/amqp-address.ts';
-import type { ManagementAddress } from '#core/resources/management-address.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
+import type { ManagementAddress } from '#core/connection/management-address.ts';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
-import { isSpecialAddress } from '#core/resources/special-address.ts';
+import { isSpecialAddress } from '#core/connection/special-address.ts';
 import { AddressNotAllowed, guardedLookup, type Guard } from '../../redis/guarded-connector.ts';
 import { connectFailures, firstErrorText } from '../../server-failure.ts';
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { access, chmod, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { volumeTroubles, type ValueVolume } from '#core/resources/value-volume.ts';
+import { volumeTroubles, type ValueVolume } from '#core/connection/value-volume.ts';
 import { isRunName, pathOf, ValueStoreFailure, type ValuePlace, type ValueStore } from '../value-store.ts';
 
 export interface VolumeValueStoreOptions {

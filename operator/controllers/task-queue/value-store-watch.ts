@@ -1,5 +1,5 @@
 import { errorText } from '#core/base/error-text.ts';
-import type { Connection } from '#core/resources/connection.ts';
+import type { Connection } from '#core/connection/connection.ts';
 import { processTimers, rest } from '#io/process-timers.ts';
 import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import { connectionKeyOf, type ConnectionRef, type OpenConnection } from '../../connections/connection-state.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { parseConnection } from '#core/resources/connection.ts';
-import { valueVolumePath } from '#core/resources/value-volume.ts';
+import { parseConnection } from '#core/connection/connection.ts';
+import { valueVolumePath } from '#core/connection/value-volume.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import { mountsIn, mountsOf, rareKeysIn, rareKeysOf } from '#operator/desired/connection-volume.ts';
 import { refusedAnnotation } from '#operator/desired/pod-annotations.ts';

@@ -1,4 +1,4 @@
-import { connectionSecretType } from '#core/resources/connection.ts';
+import { connectionSecretType } from '#core/connection/connection.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { FakeApiServer } from '../servers/fake-api-server.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { isAllowedHost } from '#core/resources/allowed-hosts.ts';
-import { parseConnection } from '#core/resources/connection.ts';
-import { parseRedisAddress } from '#core/resources/redis-address.ts';
+import { isAllowedHost } from '#core/connection/allowed-hosts.ts';
+import { parseConnection } from '#core/connection/connection.ts';
+import { parseRedisAddress } from '#core/connection/redis-address.ts';
 
 const url = 'redis://user:s3cret@redis.prod:6380/2';
 

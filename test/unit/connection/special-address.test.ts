@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isSpecialAddress } from '#core/resources/special-address.ts';
+import { isSpecialAddress } from '#core/connection/special-address.ts';
 
 describe('an address', () => {
   test.each([

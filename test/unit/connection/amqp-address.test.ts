@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseAmqpAddress } from '#core/resources/amqp-address.ts';
+import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
 
 describe('the URL of a RabbitMQ', () => {
   const plain = { tls: false, host: 'rabbit', port: 5672, vhost: '/' };

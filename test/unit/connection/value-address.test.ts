@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseValueAddress } from '#core/resources/value-address.ts';
+import { parseValueAddress } from '#core/connection/value-address.ts';
 
 const account = { valuesAccessKey: 'me', valuesSecretKey: 'top-secret\n' };
 

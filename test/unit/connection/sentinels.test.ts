@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { parseConnection } from '#core/resources/connection.ts';
-import { isSameServer, parseRedisAddress, serverText } from '#core/resources/redis-address.ts';
+import { parseConnection } from '#core/connection/connection.ts';
+import { isSameServer, parseRedisAddress, serverText } from '#core/connection/redis-address.ts';
 
 const url = 'sentinel://:s3cret@a:26380/2;sentinel://:s3cret@b:26379/2';
 const hosts = [
