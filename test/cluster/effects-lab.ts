@@ -6,7 +6,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
 import type { WorkerPoolStatus } from '#core/resources/worker-pool.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { isOver } from '../../scripts/demo/observation.ts';
+import { isOver } from '../../tools/demo/observation.ts';
 import { EFFECTS_IMAGE, type Stage } from './stage.ts';
 
 /** How `expect.poll` waits for something that needs pods. */

@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { Observation } from '../../scripts/demo/observation.ts';
-import { judge, promisesOfExamples } from '../../scripts/demo/promise.ts';
-import { applyPools, applyWorkflows, watchWorkflows } from '../../scripts/demo/run-examples.ts';
-import { Steering } from '../../scripts/demo/steering.ts';
+import type { Observation } from '../../tools/demo/observation.ts';
+import { judge, promisesOfExamples } from '../../tools/demo/promise.ts';
+import { applyPools, applyWorkflows, watchWorkflows } from '../../tools/demo/run-examples.ts';
+import { Steering } from '../../tools/demo/steering.ts';
 import type { EffectsLab } from './effects-lab.ts';
 
 /** The examples of the demo, in real pods. */

@@ -1,5 +1,5 @@
 import { test } from 'vitest';
-import { OPERATOR_NAMESPACE } from '../../scripts/demo/install.ts';
+import { OPERATOR_NAMESPACE } from '../../tools/demo/install.ts';
 import { freezeNode, killPodProcesses } from '../../tools/cluster/pod-process.ts';
 import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
 

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { delimiter, dirname } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import type { Kubectl } from '../../scripts/demo/kubectl.ts';
+import type { Kubectl } from '../../tools/demo/kubectl.ts';
 import type { Cluster } from '../../tools/cluster/cluster.ts';
 import { openDashboardPage, startBrowser } from '../support/dashboard-page.ts';
 import { buildPlugin } from '../support/plugin.ts';

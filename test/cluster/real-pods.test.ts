@@ -1,6 +1,6 @@
 import { mkdtempSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe } from 'vitest';
-import { CELERY_NAMESPACE } from '../../scripts/demo/celery-app.ts';
+import { CELERY_NAMESPACE } from '../../tools/demo/celery-app.ts';
 import { endFullLevel } from '../../tools/cluster/teardown.ts';
 import { testCeleryApp, testCeleryAppAtRest, testCeleryPage } from './celery-app.ts';
 import { testCeleryPoolFields } from './celery-pool-fields.ts';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
-import { loadCeleryImage } from '../../scripts/demo/celery-app.ts';
-import { installArpeggio, OPERATOR_NAMESPACE } from '../../scripts/demo/install.ts';
-import { kubectlFor, type Kubectl } from '../../scripts/demo/kubectl.ts';
+import { loadCeleryImage } from '../../tools/demo/celery-app.ts';
+import { installArpeggio, OPERATOR_NAMESPACE } from '../../tools/demo/install.ts';
+import { kubectlFor, type Kubectl } from '../../tools/demo/kubectl.ts';
 import { openFullCluster, type Cluster } from '../../tools/cluster/cluster.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { buildImage } from '../../tools/cluster/image-archive.ts';

@@ -1,5 +1,5 @@
-import type { Kubectl } from '../../scripts/demo/kubectl.ts';
-import { OPERATOR_NAMESPACE } from '../../scripts/demo/install.ts';
+import type { Kubectl } from '../demo/kubectl.ts';
+import { OPERATOR_NAMESPACE } from '../demo/install.ts';
 import { killPodProcesses } from '../cluster/pod-process.ts';
 import { freshWork, type Work } from './load.ts';
 import { preempt } from './preemption.ts';

@@ -1,5 +1,5 @@
 import { durationText } from '../../scripts/command.ts';
-import { installPrerequisites } from '../../scripts/prerequisites.ts';
+import { installPrerequisites } from '../test-run/prerequisites.ts';
 import { brokers, isBroker, isServer, servers } from './celery/broker.ts';
 import { endureCelery, type Endured } from './celery/endure-celery.ts';
 import { endureCluster } from './endure-cluster.ts';

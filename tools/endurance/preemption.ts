@@ -1,4 +1,4 @@
-import type { Kubectl } from '../../scripts/demo/kubectl.ts';
+import type { Kubectl } from '../demo/kubectl.ts';
 import { PAUSE_IMAGE } from '../cluster/containerd.ts';
 import { NAMESPACE, POOL } from './setup.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { installArpeggio, OPERATOR_NAMESPACE } from '../../scripts/demo/install.ts';
-import { kubectlFor, type Kubectl } from '../../scripts/demo/kubectl.ts';
+import { installArpeggio, OPERATOR_NAMESPACE } from '../demo/install.ts';
+import { kubectlFor, type Kubectl } from '../demo/kubectl.ts';
 import { loadImages, openCluster } from '../cluster/cluster.ts';
 import { REPOSITORY } from '../cluster/folders.ts';
 import { buildImage } from '../cluster/image-archive.ts';

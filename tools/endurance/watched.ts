@@ -1,6 +1,6 @@
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { isOver } from '../../scripts/demo/observation.ts';
-import type { Kubectl } from '../../scripts/demo/kubectl.ts';
+import { isOver } from '../demo/observation.ts';
+import type { Kubectl } from '../demo/kubectl.ts';
 import type { AskedPod } from './busy-pods.ts';
 import type { Disturber } from './disturbances.ts';
 import type { Seen, SeenWorkflow } from './judge.ts';

@@ -53,7 +53,7 @@ urls['CELERY_BROKER_READ_URL'] = urls['CELERY_BROKER_WRITE_URL'] = urls['CELERY_
 env.update(urls)
 on_rabbit = urls['CELERY_BROKER_URL'].lower().startswith('amqp')
 prefix = given('keyPrefix')
-if on_rabbit:  # The books are in the Redis of the results, see booksPrefix in core/resources/amqp-broker.ts.
+if on_rabbit:  # The books are in the Redis of the results, see booksPrefix in core/connection/amqp-broker.ts.
     vhost = unquote(urlsplit(urls['CELERY_BROKER_URL']).path[1:]) or '/'
     escaped = re.sub(r'[%\s*?\[\]\\^\x00-\x1f\x7f-\x9f]', lambda found: quote(found[0], safe=''), vhost)
     prefix = '%sarp:amqp:%s:' % (given('resultKeyPrefix'), escaped)

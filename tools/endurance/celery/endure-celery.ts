@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { isOver } from '../../../scripts/demo/observation.ts';
+import { isOver } from '../../demo/observation.ts';
 import { Chance } from '../../simulation/kernel/chance.ts';
 import type { ServerName } from './broker.ts';
 import { canvasesOf, resultOf, specOf, type Canvas } from './canvases.ts';

@@ -1,0 +1,24 @@
+// Tasks of the benchmark for Arpeggio's worker; tools/bench/celery/bench_app.py has the same for Celery's worker.
+import { task } from 'arpeggio';
+
+/** Milliseconds by a clock that all processes of the machine share. */
+const now = () => Number(process.hrtime.bigint()) / 1e6;
+
+export const noop = task({ inline: true }, () => null);
+
+/** Runs in a thread, as every task does that does not ask for `inline`. */
+export const noop_in_thread = () => null;
+
+export const count = task({ inline: true }, (list) => list.length);
+
+/** Returns how many milliseconds after `dueMs` the task began. */
+export const late = task({ inline: true }, (dueMs) => Date.now() - dueMs);
+
+/** Returns the 99th percentile of the delays. */
+export const late99 = task({ inline: true }, (list) => list.sort((a, b) => a - b)[Math.ceil(list.length * 0.99) - 1]);
+
+/** Adds the times of its own beginning and end to the list that it gets. */
+export const stamp = task({ inline: true }, (stamps = []) => {
+  const began = now();
+  return [...stamps, [began, now()]];
+});

@@ -1,0 +1,67 @@
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { celeryPython, startCeleryWorker } from '../../test/support/celery.ts';
+import { ROOT } from '../../scripts/command.ts';
+import type { BenchOptions } from './bench-options.ts';
+
+const DRIVE_WITHIN_MS = 20 * 60_000;
+/** The tasks and the client of the benchmark in Python. */
+export const celeryApp = join(ROOT, 'tools', 'bench', 'celery', 'bench_app.py');
+
+/** Processes of each Celery worker. */
+export const celeryProcesses = 2;
+export const celeryQueue = 'bench-celery';
+
+/** Native Celery: one worker with the prefork pool and two processes. */
+export type CeleryPeer = {
+  readonly options: BenchOptions;
+  readonly redisUrl: string;
+  readonly workerPid: number;
+  /** Runs one of bench_app.py's measurements in a new client process. */
+  drive<T>(what: string, ...numbers: readonly number[]): Promise<T>;
+  stop(): Promise<void>;
+};
+
+export type PeerSettings = {
+  /** The queue of the worker and of the client. */
+  readonly queue: string;
+  /** The end of the worker's command line. */
+  readonly settings: readonly string[];
+  /** The broker, if that is a RabbitMQ. */
+  readonly amqpUrl?: string;
+};
+
+/** Starts a worker with Celery's defaults, unless settings are given. */
+export async function startCeleryPeer(
+  options: BenchOptions,
+  redisUrl: string,
+  { queue, settings, amqpUrl }: PeerSettings = { queue: celeryQueue, settings: [] },
+): Promise<CeleryPeer> {
+  const python = await celeryPython({});
+  const worker = await startCeleryWorker({
+    app: celeryApp,
+    redisUrl,
+    amqpUrl,
+    queues: [queue],
+    concurrency: celeryProcesses,
+    logLevel: 'WARNING',
+    settings,
+    env: { BENCH_QUEUE: queue },
+  });
+  async function drive<T>(what: string, ...numbers: readonly number[]): Promise<T> {
+    const { stdout } = await promisify(execFile)(python, [celeryApp, what, ...numbers.map(String)], {
+      env: {
+        ...process.env,
+        BENCH_QUEUE: queue,
+        CELERY_BROKER_URL: amqpUrl ?? redisUrl,
+        CELERY_RESULT_BACKEND: redisUrl,
+        PYTHONDONTWRITEBYTECODE: '1',
+      },
+      timeout: DRIVE_WITHIN_MS,
+      maxBuffer: 64 * 1024 * 1024,
+    });
+    return JSON.parse(stdout) as T;
+  }
+  return { options, redisUrl, workerPid: worker.pid, drive, stop: () => worker.stop() };
+}

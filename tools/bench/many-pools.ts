@@ -1,0 +1,59 @@
+import { Redis } from 'ioredis';
+import { collectionPath, resources } from '#io/kube/resource.ts';
+import { ourProcesses } from '../cluster/processes.ts';
+import { until } from '../cluster/kube-api.ts';
+import { openTestNamespace, type TestNamespace } from '../../test/support/namespace.ts';
+import type { Bench } from './bench.ts';
+
+/** How many requests the benchmark sends at once. */
+const AT_ONCE = 32;
+
+/** A namespace with a database of its own. */
+interface Place {
+  readonly namespace: TestNamespace;
+  readonly redis: Redis;
+}
+
+/** Measures in a namespace for one row, so that its queues and pools cost nothing in later rows. */
+export async function withNamespace<T>(
+  { api, redisUrl }: Bench,
+  { name, db }: { readonly name: string; readonly db: number },
+  measure: (place: Place) => Promise<T>,
+): Promise<T> {
+  const url = redisUrl.replace(/\d+$/, String(db));
+  const redis = new Redis(url);
+  const namespace = await openTestNamespace(api, name, url);
+  try {
+    return await measure({ namespace, redis });
+  } finally {
+    redis.disconnect();
+    for (const resource of [resources.workerPools, resources.taskQueues])
+      await api.expect('DELETE', collectionPath(resource, name));
+    await until(`the Deployments of ${name} are gone`, 120_000, async () => {
+      const { items } = (await api.expect('GET', collectionPath(resources.deployments, name))) as { items: unknown[] };
+      return items.length === 0;
+    });
+  }
+}
+
+/**
+ * Pauses the controllers of Kubernetes. Without them Deployments get no pods, which would need the machine for
+ * themselves.
+ */
+export async function withoutPods<T>({ cluster }: Bench, act: () => Promise<T>): Promise<T> {
+  const controllers = ourProcesses(cluster.folder).filter(({ name }) => name === 'kube-controller-manager');
+  for (const { pid } of controllers) process.kill(pid, 'SIGSTOP');
+  try {
+    return await act();
+  } finally {
+    for (const { pid } of controllers) process.kill(pid, 'SIGCONT');
+  }
+}
+
+export async function each<T>(items: readonly T[], act: (item: T) => Promise<void>): Promise<void> {
+  const left = items.values();
+  const work = async (): Promise<void> => {
+    for (const item of left) await act(item);
+  };
+  await Promise.all(Array.from({ length: AT_ONCE }, work));
+}

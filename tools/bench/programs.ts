@@ -1,0 +1,134 @@
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import { until, type KubeApi } from '../cluster/kube-api.ts';
+import { startBoundProcess, type BoundProcess } from '../../test/support/bound-process.ts';
+import type { InstalledChart } from '../../test/support/chart.ts';
+import { freePort } from '../cluster/free-port.ts';
+import { outsideEnvironment } from '../../test/support/operator.ts';
+import { ROOT, runQuietly } from '../../scripts/command.ts';
+import type { BenchOptions } from './bench-options.ts';
+
+const READY_WITHIN_MS = 30_000;
+/** A separate folder, because another command may be reading `dist`. */
+const bundles = join(ROOT, 'node_modules', '.cache', 'arpeggio', 'bench');
+
+/** Bundles operator and worker as the images contain them. */
+export async function bundlePrograms(): Promise<void> {
+  const { code, output } = await runQuietly({ name: 'bundle', argv: ['node', 'scripts/bundle.ts', bundles] });
+  if (code !== 0) throw new Error(`the programs could not be bundled: ${output}`);
+}
+
+/**
+ * Starts an operator process with the chart's role and settings; resolves when it is ready. Each one needs its own pod
+ * name.
+ */
+export async function startOperatorProcess(
+  chart: InstalledChart,
+  podName: string,
+  options: BenchOptions,
+): Promise<BoundProcess> {
+  const port = await freePort();
+  const operator = startBoundProcess(programOf('operator', options), {
+    cwd: ROOT,
+    env: {
+      ...outsideEnvironment(chart),
+      KUBECONFIG: chart.kubeconfigPath,
+      ARPEGGIO_HEALTH_PORT: String(port),
+      ARPEGGIO_POD_NAME: podName,
+      NODE_ENV: 'production',
+    },
+  });
+  await started('the operator', operator, async () => (await fetch(`http://127.0.0.1:${port}/readyz`)).ok);
+  return operator;
+}
+
+export type DashboardProcess = BoundProcess & { readonly url: string };
+
+/** Starts the dashboard's server with the kubeconfig of its account. Resolves when it has read the cluster's objects. */
+export async function startDashboardProcess(kubeconfigPath: string, options: BenchOptions): Promise<DashboardProcess> {
+  const [port, healthPort] = [await freePort(), await freePort()];
+  const dashboard = startBoundProcess(programOf('dashboard', options), {
+    cwd: ROOT,
+    env: {
+      KUBECONFIG: kubeconfigPath,
+      ARPEGGIO_DASHBOARD_PORT: String(port),
+      ARPEGGIO_HEALTH_PORT: String(healthPort),
+      ARPEGGIO_POD_NAME: 'dashboard',
+      NODE_ENV: 'production',
+    },
+  });
+  await started('the dashboard', dashboard, async () => (await fetch(`http://127.0.0.1:${healthPort}/readyz`)).ok);
+  return { ...dashboard, url: `http://127.0.0.1:${port}` };
+}
+
+export type WorkerPlace = {
+  readonly api: KubeApi;
+  readonly namespace: string;
+  readonly pool: string;
+  readonly redis: Redis;
+  readonly redisUrl: string;
+  /** The broker, if that is a RabbitMQ. */
+  readonly brokerUrl?: string;
+  readonly queue: string;
+};
+
+/** Starts one worker of a pool as a process outside the cluster, and creates a pod object that stands for it. */
+export async function startWorkerProcess(place: WorkerPlace, options: BenchOptions): Promise<BoundProcess> {
+  const name = `${place.pool}-outside`;
+  const uid = await standIn(place, name);
+  const worker = startBoundProcess(programOf('worker', options), {
+    cwd: ROOT,
+    env: {
+      ARPEGGIO_BROKER_URL: place.brokerUrl ?? place.redisUrl,
+      ARPEGGIO_RESULTS_URL: place.redisUrl,
+      ARPEGGIO_QUEUES: place.queue,
+      ARPEGGIO_CONCURRENCY: String(options.concurrency),
+      ARPEGGIO_POOL: place.pool,
+      ARPEGGIO_DRAIN_SECONDS: '5',
+      ARPEGGIO_TASKS: join(ROOT, 'tools', 'bench', 'bench-tasks.mjs'),
+      ARPEGGIO_POD_NAME: name,
+      ARPEGGIO_POD_UID: uid,
+      ARPEGGIO_POD_NAMESPACE: place.namespace,
+      ARPEGGIO_HEALTH_PORT: String(await freePort()),
+      ARPEGGIO_LOG_LEVEL: 'warn',
+      NODE_ENV: 'production',
+    },
+  });
+  await started('the worker', worker, async () => (await place.redis.keys(`*arp:w:${uid}.*`)).length > 0);
+  return worker;
+}
+
+/** Creates a pod object, because the operator asks the cluster whether a worker's pod exists. Returns its UID. */
+export async function standIn(
+  { api, namespace, pool }: Pick<WorkerPlace, 'api' | 'namespace' | 'pool'>,
+  name: string,
+): Promise<string> {
+  const path = `/api/v1/namespaces/${namespace}/pods`;
+  const labels = { 'arpeggio.dev/pool': pool, 'app.kubernetes.io/managed-by': 'arpeggio' };
+  const spec = { containers: [{ name: 'worker', image: 'stands-for-a-process' }] };
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels }, spec };
+  const made = (await api.expect('POST', path, pod)) as { metadata: { uid: string } };
+  return made.metadata.uid;
+}
+
+function programOf(folder: 'dashboard' | 'operator' | 'worker', { profile }: BenchOptions): [string, ...string[]] {
+  const profiled = profile === undefined ? [] : ['--cpu-prof', `--cpu-prof-dir=${join(profile, folder)}`];
+  // The same options as in the images.
+  const usual = folder === 'worker' ? ['--enable-source-maps'] : ['--max-semi-space-size=16'];
+  return [process.execPath, ...usual, ...profiled, join(bundles, folder, 'main.mjs')];
+}
+
+async function started(what: string, program: BoundProcess, holds: () => Promise<boolean>): Promise<void> {
+  try {
+    await until(`${what} is ready`, READY_WITHIN_MS, async () => {
+      if (program.child.exitCode !== null) return false;
+      return holds();
+    });
+  } catch (error) {
+    await program.stop(0);
+    throw new Error(`${String(error)}; it said: ${program.output()}`, { cause: error });
+  }
+  // Every program spends its first moments compiling its code. Do not measure that.
+  await sleep(500);
+}

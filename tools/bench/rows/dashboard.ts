@@ -1,0 +1,117 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { startApiCluster, type ApiCluster } from '../../cluster/api-level.ts';
+import { type KubeApi, until } from '../../cluster/kube-api.ts';
+import { tokenIn } from '../../cluster/service-account.ts';
+import { changeSampleWorkflow, createSampleNamespace, createSampleWorkflow } from '../../dashboard/sample-objects.ts';
+import { installChart, operatorNamespace } from '../../../test/support/chart.ts';
+import type { Change } from '../../../dashboard/messages.ts';
+import { changesIn } from '../../../test/support/dashboard.ts';
+import { each } from '../many-pools.ts';
+import { cpuSeconds, residentMb } from '../process-usage.ts';
+import { type DashboardProcess, startDashboardProcess } from '../programs.ts';
+import type { Row, Values } from '../row.ts';
+
+const workflows = 10_000;
+const pages = 10;
+const FOR_MS = 10_000;
+const changesPerSecond = 100;
+const place = 'shop';
+
+/** The dashboard's server beside an API server of its own, without an operator: nobody else changes the objects. */
+export const dashboardRow: Row = {
+  id: 'dashboard',
+  isHeavy: true,
+  figures: () => [
+    {
+      key: 'open',
+      what: 'dashboard, 10,000 workflows: page opened → all rows',
+      unit: 'ms',
+      better: 'Lower',
+      target: 1000,
+    },
+    { key: 'rss', what: 'dashboard, 10,000 workflows and 10 pages: memory', unit: 'MB', better: 'Lower', target: 250 },
+    { key: 'idle', what: 'the same while nothing changes, share of one core', unit: '%', better: 'Lower', target: 1 },
+    {
+      key: 'busy',
+      what: 'the same with 100 changes a second, share of one core',
+      unit: '%',
+      better: 'Lower',
+      target: 25,
+    },
+  ],
+  ours: async ({ options }) => {
+    const cluster = await startApiCluster();
+    try {
+      await installChart(cluster);
+      await createSampleNamespace(cluster.api, place);
+      const numbers = Array.from({ length: workflows }, (_, n) => n);
+      await each(numbers, (n) => createSampleWorkflow(cluster.api, place, n));
+      const account = await cluster.asServiceAccount(operatorNamespace, 'arpeggio-dashboard');
+      const dashboard = await startDashboardProcess(account, options);
+      try {
+        return await measure(cluster, dashboard);
+      } finally {
+        await dashboard.stop();
+      }
+    } finally {
+      await cluster.stop();
+    }
+  },
+};
+
+async function measure(cluster: ApiCluster, { pid, url }: DashboardProcess): Promise<Values> {
+  const headers = { authorization: `Bearer ${await viewerToken(cluster)}` };
+  const openPage = async (): Promise<AsyncGenerator<Change>> => {
+    const changes = changesIn(await fetch(`${url}/api/changes?topics=workflows`, { headers }));
+    for (let seen = 0; seen < workflows;) seen += (await changes.next()).value?.rows.length ?? workflows;
+    return changes;
+  };
+  // The first page also pays for the questions to Kubernetes about its user.
+  const opened = [await openPage()];
+  const startedMs = performance.now();
+  opened.push(await openPage());
+  const open = performance.now() - startedMs;
+  while (opened.length < pages) opened.push(await openPage());
+  let heard = 0;
+  const reading = opened.map(async (changes) => {
+    for await (const { rows } of changes) heard += rows.length;
+  });
+  const share = async (act: () => Promise<unknown>): Promise<number> => {
+    const [beganMs, before] = [performance.now(), cpuSeconds(pid)];
+    await act();
+    return ((cpuSeconds(pid) - before) / ((performance.now() - beganMs) / 1000)) * 100;
+  };
+  const idle = await share(() => sleep(FOR_MS));
+  const busy = await share(async () => {
+    const changes = await changeWorkflows(cluster.api);
+    await until('every page has heard of every change', 60_000, () => Promise.resolve(heard >= changes * pages));
+  });
+  const rss = residentMb(pid);
+  void Promise.allSettled(reading);
+  return { open, rss, idle, busy };
+}
+
+/** The token of somebody who may view the namespace. */
+async function viewerToken(cluster: ApiCluster): Promise<string> {
+  const rbac = 'rbac.authorization.k8s.io';
+  const name = 'viewer';
+  const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } };
+  await cluster.api.expect('POST', `/api/v1/namespaces/${place}/serviceaccounts`, account);
+  await cluster.api.expect('POST', `/apis/${rbac}/v1/namespaces/${place}/rolebindings`, {
+    ...{ apiVersion: `${rbac}/v1`, kind: 'RoleBinding', metadata: { name } },
+    roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'view' },
+    subjects: [{ kind: 'ServiceAccount', name, namespace: place }],
+  });
+  return tokenIn(await cluster.asServiceAccount(place, name));
+}
+
+/** Changes so many Workflows in each second, evenly and each of them once. Returns how many. */
+async function changeWorkflows(api: KubeApi): Promise<number> {
+  const changes = (FOR_MS / 1000) * changesPerSecond;
+  const writes = Array.from({ length: changes }, async (_, n) => {
+    await sleep((n * 1000) / changesPerSecond);
+    await changeSampleWorkflow(api, place, n, 1 + n);
+  });
+  await Promise.all(writes);
+  return changes;
+}

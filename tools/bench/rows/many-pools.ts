@@ -1,0 +1,88 @@
+import type { Redis } from 'ioredis';
+import { collectionPath, resources } from '#io/kube/resource.ts';
+import { until } from '../../cluster/kube-api.ts';
+import { apiWrites } from '../api-writes.ts';
+import type { Bench } from '../bench.ts';
+import { each, withNamespace, withoutPods } from '../many-pools.ts';
+import type { Row, Values } from '../row.ts';
+
+const pools = 200;
+const replicas = 50;
+const WITHIN_MS = 300_000;
+
+/** All queues get work in one moment, as after a night without it. */
+export const manyPoolsRow: Row = {
+  id: 'many-pools',
+  figures: () => [
+    {
+      key: 'all',
+      what: `burst in ${pools} queues → replicas written for all pools, 0 → ${replicas}`,
+      unit: 's',
+      better: 'Lower',
+      target: 3,
+      note: 'KEDA 2.20.2 with its defaults needed 90.2 s on average and 104.9 s at most for the same, with two shared cores',
+    },
+    {
+      key: 'writes',
+      what: `API writes for it, Deployments and pools together`,
+      unit: '',
+      better: 'Lower',
+      target: 2 * pools + 1,
+      note: 'KEDA and its autoscalers wrote 4,416 times',
+    },
+  ],
+  ours: (bench) =>
+    withNamespace(bench, { name: 'many-pools', db: 12 }, async ({ namespace, redis }) => {
+      const autoscaling = { maxReplicas: replicas, scaleDownDelay: '1s' };
+      const names = Array.from({ length: pools }, (_, index) => `burst-${index}`);
+      await each(names, async (name) => {
+        await namespace.create('TaskQueue', name, {});
+        await namespace.create('WorkerPool', name, { queues: [name], autoscaling });
+      });
+      await until('all pools rest', WITHIN_MS, async () => (await countDecided(bench, 0)) === pools);
+      return withoutPods(bench, () => measure(bench, redis, names));
+    }),
+};
+
+async function measure(bench: Bench, redis: Redis, names: readonly string[]): Promise<Values> {
+  const before = await ownWrites(bench);
+  const stop = new AbortController();
+  const scaled = whenScaled(bench, stop.signal);
+  const messages = Array.from({ length: replicas * 4 }, () => '{}');
+  const push = redis.multi();
+  for (const name of names) push.lpush(name, ...messages);
+  const started = performance.now();
+  await push.exec();
+  const atMs = await scaled.finally(() => stop.abort());
+  await until('all pools say so', WITHIN_MS, async () => (await countDecided(bench, replicas)) === pools);
+  const writes = (await ownWrites(bench)) - before;
+  await redis.del(...names);
+  await until('all pools rest again', WITHIN_MS, async () => (await countDecided(bench, 0)) === pools);
+  return { all: (atMs - started) / 1_000, writes };
+}
+
+/** Writes of the operator. Kubernetes itself writes only the status of Deployments. */
+function ownWrites({ api }: Bench): Promise<number> {
+  return apiWrites(api, /resource="workerpools"/, /resource="deployments",.*subresource=""/);
+}
+
+async function countDecided({ api }: Bench, wanted: number): Promise<number> {
+  const list = await api.expect('GET', collectionPath(resources.workerPools, 'many-pools'));
+  const { items } = list as { items: { status?: { lastDecision?: { replicas: number } } }[] };
+  return items.filter(({ status }) => status?.lastDecision?.replicas === wanted).length;
+}
+
+/** Resolves when the last Deployment was written. */
+async function whenScaled({ client }: Bench, signal: AbortSignal): Promise<number> {
+  const query = { watch: true, timeoutSeconds: 600 };
+  const path = collectionPath(resources.deployments, 'many-pools');
+  const done = new Set<string>();
+  const late = AbortSignal.any([signal, AbortSignal.timeout(WITHIN_MS)]);
+  for await (const line of client.watch({ path, query, signal: late })) {
+    if (line === '') continue;
+    const { object } = JSON.parse(line) as { object: { metadata: { name: string }; spec: { replicas?: number } } };
+    if (object.spec.replicas === replicas) done.add(object.metadata.name);
+    if (done.size === pools) return performance.now();
+  }
+  throw new Error(`only ${done.size} of ${pools} pools were scaled within ${WITHIN_MS} ms`);
+}

@@ -1,0 +1,47 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { collectionPath, resources } from '#io/kube/resource.ts';
+import { until } from '../../cluster/kube-api.ts';
+import { each, withNamespace } from '../many-pools.ts';
+import { cpuSeconds } from '../process-usage.ts';
+import type { Row } from '../row.ts';
+
+const queues = 1_000;
+const queuesOfPool = 50;
+const FOR_MS = 20_000;
+/** In its first minute an operator learns how many tasks come and go, and writes that into each status. */
+const SETTLE_MS = 65_000;
+
+/** What it costs to watch many queues in which nothing happens. */
+export const queuesRow: Row = {
+  id: 'queues',
+  figures: () => [
+    {
+      key: 'cpu',
+      what: '1,000 queues and 20 pools, idle: operator, share of one core',
+      unit: '%',
+      better: 'Lower',
+      target: 5,
+    },
+  ],
+  ours: (bench) =>
+    withNamespace(bench, { name: 'many-queues', db: 11 }, async ({ namespace }) => {
+      const names = Array.from({ length: queues }, (_, index) => `queue-${index}`);
+      await each(names, (name) => namespace.create('TaskQueue', name, {}));
+      for (let from = 0; from < queues; from += queuesOfPool) {
+        const spec = { queues: names.slice(from, from + queuesOfPool), autoscaling: { maxReplicas: 1 } };
+        await namespace.create('WorkerPool', `pool-${from / queuesOfPool}`, spec);
+      }
+      for (const resource of [resources.taskQueues, resources.workerPools]) {
+        await until(`all ${resource.plural} have a status`, 120_000, async () => {
+          const list = await bench.api.expect('GET', collectionPath(resource, namespace.name));
+          return (list as { items: { status?: { conditions?: unknown[] } }[] }).items.every(
+            ({ status }) => status?.conditions !== undefined,
+          );
+        });
+      }
+      await sleep(SETTLE_MS);
+      const before = cpuSeconds(bench.operatorPid);
+      await sleep(FOR_MS);
+      return { cpu: ((cpuSeconds(bench.operatorPid) - before) / (FOR_MS / 1_000)) * 100 };
+    }),
+};

@@ -1,0 +1,80 @@
+import type { Redis } from 'ioredis';
+import { collectionPath, resources } from '#io/kube/resource.ts';
+import { until } from '../../cluster/kube-api.ts';
+import { reportForPods } from '../../../test/support/reporting-pods.ts';
+import type { Bench } from '../bench.ts';
+import { withNamespace } from '../many-pools.ts';
+import type { Row } from '../row.ts';
+
+const pods = 50;
+const busy = 10;
+const name = 'shrinking';
+const WITHIN_MS = 300_000;
+
+/** The work ends for most pods of a pool, and some go on with long tasks. */
+export const scaleInRow: Row = {
+  id: 'scale-in',
+  figures: () => [
+    {
+      key: 'gone',
+      what: `${pods} pods, ${busy} busy: work ends → the idle ones are gone`,
+      unit: 's',
+      better: 'Lower',
+      note: 'with a scaleDownDelay of 1 s',
+    },
+    {
+      key: 'lost',
+      what: `${pods} pods, ${busy} busy: busy pods that were ended`,
+      unit: '',
+      better: 'Lower',
+      target: 1,
+      note: 'KEDA leaves the choice to Kubernetes, which does not know what pods do',
+    },
+  ],
+  ours: (bench) =>
+    withNamespace(bench, { name: 'scale-in', db: 13 }, async ({ namespace, redis }) => {
+      const { api } = bench;
+      await namespace.create('TaskQueue', name, {});
+      const stopReports = reportForPods({ api, namespace: namespace.name, except: 'none' }, redis, ['']);
+      try {
+        const autoscaling = { maxReplicas: pods, scaleDownDelay: '1s' };
+        await namespace.create('WorkerPool', name, { queues: [name], autoscaling });
+        await redis.lpush(name, ...Array.from({ length: pods }, () => '{}'));
+        await until('all pods are there', WITHIN_MS, async () => (await readyPods(bench)).length === pods);
+        const working = (await readyPods(bench)).slice(0, busy);
+        for (const uid of working) await hold(redis, uid);
+        const started = performance.now();
+        await redis.del(name);
+        await until('the idle pods are gone', WITHIN_MS, async () => (await readyPods(bench)).length <= busy);
+        const left = new Set(await readyPods(bench));
+        const gone = (performance.now() - started) / 1_000;
+        return { gone, lost: working.filter((uid) => !left.has(uid)).length };
+      } finally {
+        await stopReports();
+      }
+    }),
+};
+
+type PodList = {
+  readonly items: readonly {
+    readonly metadata: { readonly uid: string; readonly deletionTimestamp?: string };
+    readonly status?: { readonly phase?: string };
+  }[];
+};
+
+/** The UIDs of the pods that run and were not asked to go. */
+async function readyPods({ api }: Bench): Promise<readonly string[]> {
+  const { items } = (await api.expect('GET', collectionPath(resources.pods, 'scale-in'))) as PodList;
+  return items.flatMap(({ metadata: { uid, deletionTimestamp }, status }) =>
+    status?.phase === 'Running' && deletionTimestamp === undefined ? [uid] : [],
+  );
+}
+
+/** Puts a message into the hands of the worker of a pod, as claiming does. */
+async function hold(redis: Redis, podUid: string): Promise<void> {
+  const tag = `arp:${podUid}.1:${name}:1`;
+  const properties = { delivery_tag: tag, delivery_info: { exchange: '', routing_key: name }, priority: 0 };
+  const envelope = { body: 'W10=', 'content-type': 'application/json', headers: { id: podUid }, properties };
+  const transaction = redis.multi().hset('unacked', tag, JSON.stringify([envelope, '', name]));
+  await transaction.zadd('unacked_index', Date.now() / 1_000, tag).exec();
+}

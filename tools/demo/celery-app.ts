@@ -1,0 +1,50 @@
+import { join } from 'node:path';
+import type { Cluster } from '../cluster/cluster.ts';
+import { CELERY_APP_IMAGE, type Image } from '../cluster/images.ts';
+import { buildUserImage } from '../cluster/user-image.ts';
+import { ROOT } from '../../scripts/command.ts';
+import type { Kubectl } from './kubectl.ts';
+import { applyPools, applyWorkflows } from './run-examples.ts';
+
+/** The namespace of `examples/celery-app`. `redis.yaml` there names it. */
+export const CELERY_NAMESPACE = 'celery-app';
+
+const folder = join(ROOT, 'examples/celery-app');
+
+/** Builds the app's image as its Dockerfile says. */
+export function buildCeleryImage(): Promise<Image> {
+  return buildUserImage(folder, CELERY_APP_IMAGE);
+}
+
+/** Builds the app's image and loads it into every node, unless nodes pull their images. */
+export async function loadCeleryImage(cluster: Cluster): Promise<void> {
+  if (cluster.takesImages) await cluster.loadImage(await buildCeleryImage());
+}
+
+/** Starts the app's Redis and its site, and creates its queues and pools, which have no pod. */
+export async function applyCeleryApp(kubectl: Kubectl): Promise<void> {
+  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: CELERY_NAMESPACE } };
+  await kubectl.run(['apply', '-f', '-'], JSON.stringify(namespace));
+  await applyFile(kubectl, 'redis.yaml');
+  await applyPools(kubectl, CELERY_NAMESPACE, join(folder, 'pools.yaml'));
+  // A site of an earlier run would go on with the image of that time.
+  await kubectl.run(['delete', '-n', CELERY_NAMESPACE, '--ignore-not-found', '-f', join(folder, 'site.yaml')]);
+  await applyFile(kubectl, 'site.yaml');
+}
+
+/** Applies the canvases that the app has as Workflows. */
+export function applyCeleryWorkflows(kubectl: Kubectl): Promise<void> {
+  return applyWorkflows(kubectl, CELERY_NAMESPACE, [join(folder, 'workflow.yaml')]);
+}
+
+/** Runs the native canvases as any program of the app would: in a pod that only knows the broker. Returns its output. */
+export async function runNativeCanvases(kubectl: Kubectl): Promise<string> {
+  const output = await kubectl.run(['exec', '-n', CELERY_NAMESPACE, 'deployment/site', '--', 'python', 'canvases.py']);
+  return output.trim();
+}
+
+async function applyFile(kubectl: Kubectl, file: string): Promise<void> {
+  await kubectl.run(['apply', '-n', CELERY_NAMESPACE, '-f', join(folder, file)]);
+  const deployment = file.replace('.yaml', '');
+  await kubectl.run(['rollout', 'status', '-n', CELERY_NAMESPACE, `deployment/${deployment}`, '--timeout=300s']);
+}

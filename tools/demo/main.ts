@@ -1,0 +1,130 @@
+import { errorText } from '#core/base/error-text.ts';
+import { loadImages, openCluster, type Cluster } from '../cluster/cluster.ts';
+import { findProgram } from '../cluster/command.ts';
+import { clusterCommand } from '../cluster/folders.ts';
+import { OPERATOR_IMAGE } from '../cluster/images.ts';
+import { durationText } from '../../scripts/command.ts';
+import {
+  applyCeleryApp,
+  applyCeleryWorkflows,
+  CELERY_NAMESPACE,
+  loadCeleryImage,
+  runNativeCanvases,
+} from './celery-app.ts';
+import { dashboardDirections } from './dashboard.ts';
+import { installArpeggio, OPERATOR_NAMESPACE } from './install.ts';
+import { kubectlFor, type Kubectl } from './kubectl.ts';
+import { judge, promisesOfCeleryApp, promisesOfExamples, type Verdict } from './promise.ts';
+import { applyPools, applyWorkflows, watchWorkflows } from './run-examples.ts';
+import { Steering } from './steering.ts';
+import { step } from './step.ts';
+
+const NAMESPACE = 'examples';
+const RUN_WITHIN_MS = 180_000;
+/** Whether the demo makes its cluster itself. */
+const isOurs = process.env['ARPEGGIO_CLUSTER'] !== 'existing';
+const USAGE = `usage: npm run demo
+  Starts a Kubernetes cluster on this machine, installs Arpeggio and runs the examples. It takes no arguments.
+  ARPEGGIO_CLUSTER=existing npm run demo uses the cluster of your kubeconfig: docs/clusters.md`;
+
+async function gpuNodes(kubectl: Kubectl): Promise<string[]> {
+  type Node = { metadata: { name: string }; status: { allocatable?: Record<string, string> } };
+  const { items } = await kubectl.read<{ items: Node[] }>(['get', 'nodes']);
+  const nodes = items.filter(({ status }) => Number(status.allocatable?.['nvidia.com/gpu'] ?? 0) > 0);
+  if (nodes.length > 0) return nodes.map(({ metadata }) => metadata.name);
+  throw new Error(
+    'no node of this cluster offers nvidia.com/gpu, which the training step asks for; docs/clusters.md says how to give a node one to try',
+  );
+}
+
+async function install(cluster: Cluster, kubectl: Kubectl): Promise<void> {
+  const images = await step('build the images and load them into the nodes', () => loadImages(cluster));
+  const operator = images.find(({ name }) => name === OPERATOR_IMAGE);
+  if (operator === undefined) throw new Error(`${OPERATOR_IMAGE} was not built`);
+  await step('install the operator and a Redis for trying out, from the Helm chart', () =>
+    installArpeggio(cluster, kubectl, { namespaces: [NAMESPACE], operator }),
+  );
+}
+
+async function runExamples(kubectl: Kubectl): Promise<Verdict[]> {
+  const gpus = await gpuNodes(kubectl);
+  await step('apply queues and pools: no pod yet', () => applyPools(kubectl, NAMESPACE));
+  const seen = await step('apply the workflows and watch', async () => {
+    const tell = teller();
+    await applyWorkflows(kubectl, NAMESPACE);
+    const steering = new Steering(kubectl, NAMESPACE);
+    return watchWorkflows(kubectl, NAMESPACE, { withinMs: RUN_WITHIN_MS, tell, steering });
+  });
+  await show(kubectl, NAMESPACE);
+  return judge(promisesOfExamples(gpus), seen);
+}
+
+async function runCeleryApp(cluster: Cluster, kubectl: Kubectl): Promise<Verdict[]> {
+  await step("build a Celery app's image and load it into the nodes", () => loadCeleryImage(cluster));
+  await step('apply its Redis, its site, queues and pools: no worker yet', () => applyCeleryApp(kubectl));
+  const seen = await step('apply three of its canvases as workflows and watch', async () => {
+    await applyCeleryWorkflows(kubectl);
+    return watchWorkflows(kubectl, CELERY_NAMESPACE, { withinMs: RUN_WITHIN_MS, tell: teller() });
+  });
+  const printed = await step('run python canvases.py: the same and more, natively', () => runNativeCanvases(kubectl));
+  console.log(printed.replaceAll(/^/gm, '  '));
+  await show(kubectl, CELERY_NAMESPACE);
+  return judge(promisesOfCeleryApp, seen);
+}
+
+/** Prints lines with the time since now. */
+function teller(): (line: string) => void {
+  const began = performance.now();
+  return (line) => console.log(`  ${durationText(performance.now() - began).padStart(8)}  ${line}`);
+}
+
+async function show(kubectl: Kubectl, namespace: string): Promise<void> {
+  console.log(`\n$ kubectl get workflows -n ${namespace}`);
+  console.log(await kubectl.run(['get', 'workflows', '-n', namespace]));
+  console.log(`$ kubectl get pods -n ${namespace} -o wide`);
+  console.log(await kubectl.run(['get', 'pods', '-n', namespace, '-o', 'wide']));
+}
+
+function tellWayOn(cluster: Cluster): void {
+  const kubectl = findProgram('kubectl') === cluster.kubectl ? '' : `\n  alias kubectl=${cluster.kubectl}`;
+  const helm = findProgram('helm') === cluster.helm ? 'helm' : cluster.helm;
+  console.log(`
+Look around:
+  export KUBECONFIG=${cluster.kubeconfigPath}${kubectl}
+  kubectl get arpeggio -n ${NAMESPACE}                          # workflows, pools and queues
+  kubectl describe workflow risky-division -n ${NAMESPACE}      # what failed, where, and who was told
+  kubectl get wp gpu -n ${NAMESPACE} -o yaml                    # the last decision about pods, with its inputs
+  kubectl logs -n ${NAMESPACE} -l arpeggio.dev/pool=cpu --prefix # while the pool has pods
+  kubectl logs -n ${OPERATOR_NAMESPACE} -l app.kubernetes.io/component=operator --prefix --tail=50 # one of the two leads
+  kubectl port-forward -n ${CELERY_NAMESPACE} service/site 8000:80         # a Django site that trains: http://localhost:8000
+  kubectl explain workflow.spec.chain
+Try tasks of your own: docs/clusters.md, "Your own tasks on it"; in Python: docs/bring-your-celery-app.md
+Stop: ${isOurs ? clusterCommand('down') : `${helm} uninstall arpeggio -n ${OPERATOR_NAMESPACE}; kubectl delete namespace ${NAMESPACE} ${CELERY_NAMESPACE}`}`);
+}
+
+async function main(args: readonly string[]): Promise<boolean> {
+  if (args.length > 0) {
+    console.log(USAGE);
+    return args.join(' ') === '--help';
+  }
+  const started = performance.now();
+  const cluster = await step('bring up a Kubernetes cluster', () => openCluster());
+  const kubectl = kubectlFor(cluster);
+  await install(cluster, kubectl);
+  const verdicts = [...(await runExamples(kubectl)), ...(await runCeleryApp(cluster, kubectl))];
+  for (const { workflow, says, kept } of verdicts) console.log(`  ${kept ? '✔' : '✘'} ${workflow}: ${says}`);
+  tellWayOn(cluster);
+  const broken = verdicts.filter(({ kept }) => !kept).length;
+  const summary =
+    broken === 0 ? 'All examples did what they promise' : `Not all examples did what they promise: ${broken} ✘`;
+  console.log(`\n${summary} (${durationText(performance.now() - started)})`);
+  console.log(await dashboardDirections(kubectl, [NAMESPACE, CELERY_NAMESPACE], isOurs));
+  return broken === 0;
+}
+
+try {
+  process.exitCode = (await main(process.argv.slice(2))) ? 0 : 1;
+} catch (error) {
+  console.error(`✘ ${errorText(error)}`);
+  process.exitCode = 1;
+}

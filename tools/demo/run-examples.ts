@@ -1,0 +1,79 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { until } from '../cluster/kube-api.ts';
+import { ROOT } from '../../scripts/command.ts';
+import type { Kubectl } from './kubectl.ts';
+import { isAllAtZero, isOver, nothingSeen, observe, type Observation } from './observation.ts';
+import { steeredWorkflow, type Steering } from './steering.ts';
+
+const LOOK_EVERY_MS = 1_000;
+
+/** The workflows of the examples that share `examples/pools.yaml`: one file in each folder. */
+function workflowFiles(): string[] {
+  return readdirSync(join(ROOT, 'examples'), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && !existsSync(join(ROOT, 'examples', entry.name, 'pools.yaml')))
+    .map(({ name }) => join(ROOT, 'examples', name, 'workflow.yaml'));
+}
+
+/** Creates the queues and pools of a file, without any pod, after deleting what an earlier run left behind. */
+export async function applyPools(
+  kubectl: Kubectl,
+  namespace: string,
+  file = join(ROOT, 'examples/pools.yaml'),
+): Promise<void> {
+  const kinds = 'workflows,workerpools,taskqueues';
+  await kubectl.run(['delete', kinds, '--all', '-n', namespace, '--wait', '--timeout=180s']);
+  await kubectl.run(['delete', 'pods', '-l', 'arpeggio.dev/pool', '-n', namespace, '--wait', '--timeout=180s']);
+  await kubectl.run(['apply', '-n', namespace, '-f', file]);
+  // An interrupted run may have left messages in a queue. Pods start for them, and stop again after scaleDownDelay.
+  await until('every pool at zero, by its own status', 300_000, async () =>
+    isAllAtZero(await observe(kubectl, namespace, nothingSeen)),
+  );
+}
+
+/** Applies the workflows of these files; by default, those of all examples that share their pools. */
+export async function applyWorkflows(kubectl: Kubectl, namespace: string, files = workflowFiles()): Promise<void> {
+  await kubectl.run(['apply', '-n', namespace, ...files.flatMap((file) => ['-f', file])]);
+}
+
+/**
+ * Looks once a second until every workflow is over or time is up, and prints the changes. Meanwhile `steering` acts as
+ * the user of the example that waits for people.
+ */
+export async function watchWorkflows(
+  kubectl: Kubectl,
+  namespace: string,
+  options: { readonly withinMs: number; readonly tell: (line: string) => void; readonly steering?: Steering },
+): Promise<Observation> {
+  const endMs = performance.now() + options.withinMs;
+  let seen = nothingSeen;
+  const told = new Map<string, string>();
+  for (;;) {
+    const lookedAt = performance.now();
+    seen = await observe(kubectl, namespace, seen);
+    for (const [subject, line] of linesOf(seen)) {
+      if (told.get(subject) !== line) options.tell(`${subject.padEnd(24)} ${line}`);
+      told.set(subject, line);
+    }
+    const steered = await options.steering?.attend(seen);
+    if (steered !== undefined) options.tell(`workflow ${steeredWorkflow}`.padEnd(24) + ` ${steered}`);
+    const states = [...seen.workflows.values()];
+    if ((options.steering?.isDone !== false && states.every(isOver)) || performance.now() > endMs) return seen;
+    await new Promise((resolve) => setTimeout(resolve, Math.max(0, lookedAt + LOOK_EVERY_MS - performance.now())));
+  }
+}
+
+function linesOf(seen: Observation): [subject: string, line: string][] {
+  const workflows = [...seen.workflows].map(
+    ([name, { state = 'Pending', progress = '', step = '' }]): [string, string] => [
+      `workflow ${name}`,
+      [state, progress, step].filter((word) => word !== '').join(' '),
+    ],
+  );
+  const pools = [...seen.pools].map(([name, { replicas = 0, lastDecision, conditions = [] }]): [string, string] => {
+    const ready = conditions.find(({ type }) => type === 'Ready')?.reason ?? 'Pending';
+    const wanted = lastDecision === undefined ? '' : `, ${lastDecision.replicas} wanted (${lastDecision.reason})`;
+    return [`pool ${name}`, `${ready} ${replicas} pods${wanted}`];
+  });
+  return [...workflows, ...pools];
+}
