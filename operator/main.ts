@@ -1,10 +1,12 @@
 import { KubeConfig } from '@kubernetes/client-node';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';
+import { exitIfAskedForVersion, version } from '#io/process/version.ts';
 import { parseConfig } from './config.ts';
 import { controllerSetups } from './controllers/controller-setups.ts';
 import { startOperator } from './operator.ts';
 
+exitIfAskedForVersion();
 const config = configOrExit(parseConfig);
 const log = openLog(config);
 logFailures(log);
@@ -12,7 +14,7 @@ logFailures(log);
 const kubeConfig = new KubeConfig();
 kubeConfig.loadFromDefault();
 const operator = await startOperator({ kubeConfig, config, log, setups: controllerSetups });
-log.info({ version: process.env['ARPEGGIO_VERSION'], healthPort: operator.healthPort }, 'started');
+log.info({ version: process.env['ARPEGGIO_VERSION'] ?? version, healthPort: operator.healthPort }, 'started');
 operator.ready.then(
   () => log.info({}, 'the cluster is known'),
   (error: unknown) => log.error({ err: error }, 'the cluster could not be read'),

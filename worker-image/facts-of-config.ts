@@ -1,6 +1,6 @@
 import type { RedisAddress } from '#core/connection/redis-address.ts';
+import { version } from '#io/process/version.ts';
 import { RESULT_EXPIRES_SECONDS } from '#io/results/redis/redis-result-store.ts';
-import manifest from '../package.json' with { type: 'json' };
 import type { Config } from './config.ts';
 import type { WorkerFacts } from './control/worker-facts.ts';
 
@@ -12,7 +12,7 @@ export function factsOf(config: Config): WorkerFacts {
     ...(sentinels === undefined ? {} : { master_name: sentinels.master }),
   });
   return {
-    version: manifest.version,
+    version,
     conf: {
       broker_url: shownUrl(broker),
       result_backend: shownUrl(results),

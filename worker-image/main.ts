@@ -2,6 +2,7 @@ import { askToStop, stopSignal } from './stop-signal.ts';
 import { randomUUID } from 'node:crypto';
 import { destination, pino, type Logger } from 'pino';
 import { plainJson } from '#core/base/plain-text.ts';
+import { exitIfAskedForVersion, version } from '#io/process/version.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { openTraces } from '#io/telemetry/open-traces.ts';
 import type { OtlpTraces } from '#io/telemetry/otlp-traces.ts';
@@ -38,7 +39,7 @@ async function run(config: Config, log: Logger): Promise<number> {
   const ownError = firstOwnError(log, () => isConnected);
   const health = openHealth(config.healthPort);
   const runners = await openRunners(config, log);
-  log.info({ tasks: [...runners.tasks.keys()], queues, concurrency }, 'the tasks are loaded');
+  log.info({ version, tasks: [...runners.tasks.keys()], queues, concurrency }, 'the tasks are loaded');
 
   const connections = await openConnections(config, log);
   isConnected = true;
@@ -150,6 +151,7 @@ function end(log: Logger, fields: object, message: string): never {
   process.exit(1);
 }
 
+exitIfAskedForVersion();
 const level = process.env['ARPEGGIO_LOG_LEVEL'] ?? 'info';
 const stdout = destination(1);
 // `plainJson` escapes control characters, so that the output of a task cannot control the reader's terminal.

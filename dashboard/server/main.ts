@@ -2,9 +2,11 @@ import { KubeConfig } from '@kubernetes/client-node';
 import { fileURLToPath } from 'node:url';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';
+import { exitIfAskedForVersion } from '#io/process/version.ts';
 import { parseDashboardConfig } from './config.ts';
 import { startDashboard } from './dashboard.ts';
 
+exitIfAskedForVersion();
 const config = configOrExit(parseDashboardConfig);
 const log = openLog(config);
 logFailures(log);

@@ -1,9 +1,11 @@
 import { KubeConfig } from '@kubernetes/client-node';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';
+import { exitIfAskedForVersion, version } from '#io/process/version.ts';
 import { parseDataApiConfig } from './config.ts';
 import { startDataApi } from './data-api.ts';
 
+exitIfAskedForVersion();
 const config = configOrExit(parseDataApiConfig);
 const log = openLog(config);
 logFailures(log);
@@ -12,5 +14,5 @@ const kubeConfig = new KubeConfig();
 kubeConfig.loadFromDefault();
 const dataApi = await startDataApi({ kubeConfig, config, log });
 const { port, healthPort } = dataApi;
-log.info({ version: process.env['ARPEGGIO_VERSION'], port, healthPort }, 'started');
+log.info({ version: process.env['ARPEGGIO_VERSION'] ?? version, port, healthPort }, 'started');
 stopOnSignal(log, () => dataApi.stop());

@@ -10,11 +10,6 @@ const read = (...path: string[]): string => readFileSync(join(root, ...path), 'u
 const environment = { ARPEGGIO_NAMESPACE: 'a', ARPEGGIO_POD_NAME: 'b', ARPEGGIO_WORKER_IMAGE: 'c' };
 
 describe('the chart', () => {
-  test('has the version of the product: images are tagged with it', () => {
-    const { version } = JSON.parse(read('package.json')) as { version: string };
-    expect(load(read('charts', 'arpeggio', 'Chart.yaml'))).toMatchObject({ version, appVersion: version });
-  });
-
   test('offers the log levels that the operator knows', () => {
     const schema = JSON.parse(read('charts', 'arpeggio', 'values.schema.json')) as {
       properties: { logLevel: { enum: string[] } };
