@@ -50,14 +50,6 @@ export interface Settlement {
   readonly tag: string | undefined;
 }
 
-/** A message that a worker has claimed. */
-export interface Holding {
-  readonly tag: string;
-  /** `<podUID>.<n>` for an Arpeggio worker; undefined for a Celery worker. */
-  readonly incarnation: string | undefined;
-  readonly queue: string | undefined;
-}
-
 /**
  * How a worker ended. `Stopped`: it was asked to, and could not finish its tasks in time. `Died`: it ended by itself,
  * and one of its tasks may be the reason.
@@ -98,8 +90,6 @@ export interface Broker {
   publish(publications: readonly Publication[]): Promise<void>;
   /** The number of waiting messages, by queue. A queue that does not exist has none. */
   waiting(queues: readonly string[]): Promise<ReadonlyMap<string, number>>;
-  /** All messages that workers have claimed, from all queues of this broker. */
-  holdings(): Promise<readonly Holding[]>;
   /**
    * Returns those of the ids whose message waits in the queue or was claimed by a worker. Returns all of them if a
    * priority list is too long to be read whole (10,000 messages, 64 MiB).

@@ -46,7 +46,6 @@ function onRabbit(release: RabbitRelease, type: 'classic' | 'quorum'): () => Pro
         const [returned, waiting] = [await books.waiting(queues), await transport.waiting(queues)];
         return new Map(queues.map((queue) => [queue, (returned.get(queue) ?? 0) + (waiting.get(queue) ?? 0)]));
       },
-      holdings: () => books.holdings(),
       find: (queue, ids) => books.find(queue, ids),
       withdraw: (queue, ids) => books.withdraw(queue, ids),
       revoke: async (ids) => {
@@ -65,6 +64,7 @@ function onRabbit(release: RabbitRelease, type: 'classic' | 'quorum'): () => Pro
     const options = { client, openBlocking: () => redis.client(), db: 0, prefix, resultPrefix: '', results };
     return Promise.resolve({
       broker,
+      heldTags: () => client.hkeys(`${prefix}unacked`),
       results: new RedisResultStore({ client, openSubscriber: () => redis.client(), prefix: '' }),
       consume: async (podUid, queues) => {
         const own = connect();

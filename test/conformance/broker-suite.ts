@@ -6,11 +6,14 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { lossesOf, type Losses } from '#core/celery/redelivery.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Broker, Consumer, Delivery, Publication, Settlement } from '#io/brokers/broker.ts';
+import { parseTag } from '#io/brokers/delivery-tag.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 
 export interface BrokerUnderTest {
   readonly broker: Broker;
   readonly results: ResultStore;
+  /** The tags of all messages that workers have claimed. */
+  readonly heldTags: () => Promise<readonly string[]>;
   readonly consume: (podUid: string, queues: readonly string[]) => Promise<Consumer>;
 }
 
@@ -61,11 +64,11 @@ export function brokerSuite(
 ): void {
   describe(name, () => {
     async function queueOf(count: number) {
-      const { broker, results, consume } = await open();
+      const { broker, results, heldTags, consume } = await open();
       const [queue, podUid] = [fresh('q'), fresh('pod-')];
       const ids = Array.from({ length: count }, (_each, index) => `${queue}-${index}`);
       await broker.publish(ids.map((id) => message(queue, id)));
-      return { broker, results, queue, podUid, ids, consume, worker: await consume(podUid, [queue]) };
+      return { broker, results, heldTags, queue, podUid, ids, consume, worker: await consume(podUid, [queue]) };
     }
 
     test('hands out what came first, and no more than asked for', async () => {
@@ -151,10 +154,11 @@ export function brokerSuite(
     });
 
     test('tells who holds what', async () => {
-      const { worker, broker, queue } = await queueOf(1);
+      const { worker, heldTags, queue, podUid } = await queueOf(1);
       const [taken] = await worker.claim(1);
-      const mine = (await broker.holdings()).filter(({ incarnation }) => incarnation === worker.incarnation);
-      expect(mine).toEqual([{ tag: taken!.tag, incarnation: worker.incarnation, queue }]);
+      expect((await heldTags()).filter((tag) => parseTag(tag)?.podUid === podUid)).toEqual([taken!.tag]);
+      const parts = parseTag(taken!.tag)!;
+      expect([`${parts.podUid}.${parts.n}`, parts.queue]).toEqual([worker.incarnation, queue]);
     });
 
     test('forgets a message once it is settled, and keeps what it left behind', async () => {
@@ -170,12 +174,12 @@ export function brokerSuite(
     });
 
     test('keeps a dead letter out of the queue', async () => {
-      const { worker, broker, queue } = await queueOf(1);
+      const { worker, broker, heldTags, queue } = await queueOf(1);
       const [taken] = await worker.claim(1);
       const deadLetters = [{ queue, reason: 'MalformedBody', message: 'body is not base64', text: taken!.text }];
       await worker.settle([{ ...nothing, deadLetters, tag: taken!.tag }]);
       expect((await broker.waiting([queue])).get(queue)).toBe(0);
-      expect((await broker.holdings()).some(({ tag }) => tag === taken!.tag)).toBe(false);
+      expect(await heldTags()).not.toContain(taken!.tag);
     });
 
     test('puts what was not begun back in front, in its order and as it was', async () => {
@@ -214,18 +218,17 @@ export function brokerSuite(
     });
 
     test('what a silent worker held goes to others, and when it speaks again it takes what is new', async () => {
-      const { worker, broker, queue, podUid, consume } = await queueOf(3);
+      const { worker, broker, heldTags, queue, podUid, consume } = await queueOf(3);
       const [first] = await worker.claim(1);
       expect(await broker.takeBack(podUid)).toBe(1);
       const other = await consume(fresh('pod-'), [queue]);
       const [again] = await other.claim(1);
       expect([idOf(again!), lossesIn(again!).wasCutOff]).toEqual([idOf(first!), true]);
       await worker.settle([{ ...nothing, tag: first!.tag }]);
-      const held = async () => (await broker.holdings()).map(({ tag }) => tag);
-      expect(await held()).toContain(again!.tag);
+      expect(await heldTags()).toContain(again!.tag);
       const [next] = await worker.claim(1);
       expect(await broker.restoreGone(podUid)).toBe(0);
-      expect(await held()).toContain(next!.tag);
+      expect(await heldTags()).toContain(next!.tag);
     });
 
     test('of a pod that lives on only the workers up to a number are gone', async () => {

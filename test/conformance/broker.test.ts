@@ -36,6 +36,7 @@ function onRedis(prefix: string, resultsDb: number, place: 'same server' | 'else
   return Promise.resolve({
     broker: new RedisBroker({ client: own, prefix }),
     results,
+    heldTags: () => own.hkeys(`${prefix}unacked`),
     consume: async (podUid, queues) => {
       const options = { client: own, openBlocking: () => client(), db: 0, prefix, queues, podUid, results: at };
       const consumer = await openRedisConsumer(options);
@@ -50,6 +51,7 @@ function inMemory(nowMs?: () => number): Promise<BrokerUnderTest> {
   return Promise.resolve({
     broker,
     results,
+    heldTags: () => broker.heldTags(),
     consume: (podUid, queues) => Promise.resolve(new MemoryConsumer({ broker, results, queues, podUid })),
   });
 }

@@ -74,6 +74,7 @@ describe.each(otherServers)('on %s', (name) => {
     Promise.resolve({
       broker: new RedisBroker({ client: client(), prefix: '' }),
       results: results(),
+      heldTags: () => client().hkeys('unacked'),
       consume: async (podUid, queues) => {
         const place = { db: 0, prefix: '', expiresSeconds: 60 };
         const options = { client: client(), openBlocking: client, db: 0, prefix: '', queues, podUid, results: place };

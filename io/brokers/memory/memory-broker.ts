@@ -4,7 +4,7 @@ import { queueKey, queueKeys } from '#core/celery/queue-key.ts';
 import { markLost, type Loss } from '#core/celery/redelivery.ts';
 import { suspicionIn } from '#core/celery/suspicion.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
-import type { Broker, ControlAnswer, DeadLetter, Delivery, Holding, Publication, WorkerEnd } from '../broker.ts';
+import type { Broker, ControlAnswer, DeadLetter, Delivery, Publication, WorkerEnd } from '../broker.ts';
 import { takeCensus, type Census } from '../census.ts';
 import { parseTag } from '../delivery-tag.ts';
 import { lossOf, wasBegun } from '../lost-messages.ts';
@@ -52,12 +52,9 @@ export class MemoryBroker implements Broker {
     return queueKeys(queue).reduce((sum, key) => sum + this.#list(key).length, 0);
   }
 
-  holdings(): Promise<readonly Holding[]> {
-    const holdings = [...this.#held.values()].map(({ tag, queue }) => {
-      const parts = parseTag(tag);
-      return { tag, queue, incarnation: parts === undefined ? undefined : `${parts.podUid}.${parts.n}` };
-    });
-    return Promise.resolve(holdings);
+  /** The tags of all claimed messages, as the key `unacked` has them in Redis. */
+  heldTags(): Promise<readonly string[]> {
+    return Promise.resolve([...this.#held.keys()]);
   }
 
   find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {

@@ -9,10 +9,9 @@ import {
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import type { Broker, Holding, Publication, WorkerEnd } from '../broker.ts';
+import type { Broker, Publication, WorkerEnd } from '../broker.ts';
 import { BrokerKeys, MARKED_SECONDS, RETIRED_SECONDS } from '../broker-keys.ts';
 import type { Census } from '../census.ts';
-import { parseTag } from '../delivery-tag.ts';
 import { messageId } from '../message-text.ts';
 import { answered } from './answered.ts';
 import { CeleryBooks } from './celery-books.ts';
@@ -99,14 +98,6 @@ export class RedisBroker implements Broker {
     const sizes = lists.map(({ length }) => length);
     const counts = (await answered(countWaiting.run(this.#client, lists.flat(), sizes))) as number[];
     return new Map(queues.map((queue, index) => [queue, counts[index] ?? 0]));
-  }
-
-  async holdings(): Promise<readonly Holding[]> {
-    const tags = await answered(this.#client.hkeys(this.#keys.unacked));
-    return tags.map((tag) => {
-      const parts = parseTag(tag);
-      return { tag, queue: parts?.queue, incarnation: parts === undefined ? undefined : `${parts.podUid}.${parts.n}` };
-    });
   }
 
   async find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {

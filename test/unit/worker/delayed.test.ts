@@ -127,7 +127,7 @@ describe('messages that wait for their eta', () => {
     expect(new Set(ran).size).toBe(40);
     expect(most).toBeLessThanOrEqual(3);
     expect(await worker.drain(1_000)).toBe(true);
-    expect([inHands, await broker.holdings()]).toEqual([0, []]);
+    expect([inHands, await broker.heldTags()]).toEqual([0, []]);
     expect((await broker.waiting(['q'])).get('q')).toBe(1_500);
   });
 

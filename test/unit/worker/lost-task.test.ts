@@ -34,7 +34,7 @@ async function withStubbornTask() {
   await broker.publish([{ queue: 'q', priority: 0, text }]);
   worker.start();
   await expect.poll(() => worker.runs.running.length).toBe(1);
-  return { worker, tags: (await broker.holdings()).map(({ tag }) => tag) };
+  return { worker, tags: await broker.heldTags() };
 }
 
 test('a worker that is asked to go does not stay for a task that runs elsewhere by now', async () => {

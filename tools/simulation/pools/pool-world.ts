@@ -1,5 +1,5 @@
-import type { Holding } from '#io/brokers/broker.ts';
 import type { TakenMessages } from '#io/brokers/broker-depths.ts';
+import { parseTag } from '#io/brokers/delivery-tag.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { DepthQuestion, DepthReader } from '#operator/depths/depth-poller.ts';
@@ -244,7 +244,7 @@ export class PoolWorld implements PoolPorts {
     const leases = [this.cluster, this.#beside].flatMap((each) => each?.leases(podUids) ?? []);
     const { broker: books } = broker.data;
     const resting = new Map(podUids.map((uid) => [uid, books.restMsOf(uid)] as const).filter(([, ms]) => ms > 0));
-    const taken = takenOf(await books.holdings());
+    const taken = takenOf(await books.heldTags());
     const unknown = broker.data.inquiries.asked;
     const rules = books.traffic.stored();
     return { waiting, leases, resting, unknown, rules, ...(isUnknown ? {} : { taken }) };
@@ -298,19 +298,11 @@ export class PoolWorld implements PoolPorts {
   }
 }
 
-function takenOf(holdings: readonly Holding[]): readonly TakenMessages[] {
+function takenOf(tags: readonly string[]): readonly TakenMessages[] {
   const counts = new Map<string, TakenMessages>();
-  for (const { incarnation, queue } of holdings) {
-    if (incarnation === undefined || queue === undefined) continue;
-    const dot = incarnation.lastIndexOf('.');
-    const key = `${incarnation}:${queue}`;
-    const count = (counts.get(key)?.count ?? 0) + 1;
-    counts.set(key, {
-      podUid: incarnation.slice(0, dot),
-      incarnation: Number(incarnation.slice(dot + 1)),
-      queue,
-      count,
-    });
+  for (const { podUid, n, queue } of tags.flatMap((tag) => parseTag(tag) ?? [])) {
+    const key = `${podUid}.${n}:${queue}`;
+    counts.set(key, { podUid, incarnation: n, queue, count: (counts.get(key)?.count ?? 0) + 1 });
   }
   return [...counts.values()];
 }
