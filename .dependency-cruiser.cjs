@@ -32,7 +32,7 @@ module.exports = {
     ),
     rule(
       'core-takes-no-packages',
-      { path: '^core/', pathNot: '^core/(resources|expressions)/' },
+      { path: '^core/', pathNot: '^core/(resources|expressions|connection)/' },
       { dependencyTypes: ['npm', 'npm-dev', 'npm-optional'] },
       'core has no packages.',
     ),
@@ -47,6 +47,12 @@ module.exports = {
       { path: '^core/expressions/' },
       { dependencyTypes: ['npm', 'npm-dev'], pathNot: 'node_modules/@marcbachmann/cel-js' },
       'Conditions are CEL, and nothing else.',
+    ),
+    rule(
+      'connection-takes-only-ipaddr',
+      { path: '^core/connection/' },
+      { dependencyTypes: ['npm', 'npm-dev'], pathNot: 'node_modules/ipaddr\\.js' },
+      'A library parses IP addresses, and nothing else.',
     ),
     rule(
       'io-below-programs',

@@ -1,3 +1,4 @@
+import ipaddr from 'ipaddr.js';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { RedisAddress } from './redis-address.ts';
 import { isSpecialAddress } from './special-address.ts';
@@ -64,5 +65,5 @@ function isSpecialHost(name: string): boolean {
 
 /** Whether the host is an IPv4 address in a notation that only resolvers understand, such as 127.1 or 0x7f000001. */
 function isOddNumber(host: string): boolean {
-  return /(^|\.)([0-9]+|0x[0-9a-f]*)$/.test(host) && !/^((0|[1-9][0-9]{0,2})\.){3}(0|[1-9][0-9]{0,2})$/.test(host);
+  return /(^|\.)([0-9]+|0x[0-9a-f]*)$/.test(host) && !ipaddr.IPv4.isValidFourPartDecimal(host);
 }
