@@ -7,33 +7,28 @@ interface Seen {
 }
 
 /**
- * Remembers in which pods a worker has come online. Kubernetes calls a pod ready once its container runs, whatever runs
+ * Remembers in which pods of one pool a worker has come online. Kubernetes calls a pod ready once its container runs, whatever runs
  * in it. A worker that was online once may be silent for a while, such as while its broker restarts.
  */
 export class OnlineWorkers {
-  /** By pool and pod: true, or since when the pod has been ready without a worker. */
-  readonly #pools = new Map<string, ReadonlyMap<string, true | number>>();
+  /** By pod name: true, or since when the pod has been ready without a worker. */
+  #pods: ReadonlyMap<string, true | number> = new Map();
 
-  /** The facts about a pool's pods, of which only those with a worker are ready. */
-  judge(pool: string, { pods, reporting }: Seen, nowMs: number): readonly PodFacts[] {
+  /** The facts about the pool's pods, of which only those with a worker are ready. */
+  judge({ pods, reporting }: Seen, nowMs: number): readonly PodFacts[] {
     if (reporting === undefined) return pods;
-    const before = this.#pools.get(pool);
     const next = new Map<string, true | number>();
     for (const { name, isReady } of pods) {
-      const known = before?.get(name);
+      const known = this.#pods.get(name);
       if (known === true || reporting.has(name)) next.set(name, true);
       else if (isReady) next.set(name, known ?? nowMs);
     }
-    this.#pools.set(pool, next);
+    this.#pods = next;
     return pods.map((pod) => {
       const state = next.get(pod.name);
       if (typeof state !== 'number') return pod;
       const { readySinceMs: _sinceMs, ...facts } = pod;
       return { ...facts, isReady: false, unreadySinceMs: state, silentForMs: nowMs - state };
     });
-  }
-
-  forget(pool: string): void {
-    this.#pools.delete(pool);
   }
 }

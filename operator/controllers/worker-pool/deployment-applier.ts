@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import { applyObject } from '#io/kube/apply.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { keyOf, type KubeObject, nameOf } from '#io/kube/object.ts';
+import { type KubeObject, nameOf } from '#io/kube/object.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
@@ -28,13 +28,13 @@ interface Applied {
 const ofNone = '1';
 
 /**
- * Applies Deployments, but only if that changes something: the desired state is new, or somebody else changed the
+ * Applies the Deployment of one pool, but only if that changes something: the desired state is new, or somebody else changed the
  * Deployment.
  */
 export class DeploymentApplier {
   readonly #client: KubeClient;
   readonly #deployments: Reflector<Deployment>;
-  readonly #applied = new Map<string, Applied>();
+  #applied: Applied | undefined;
 
   constructor(client: KubeClient, deployments: Reflector<Deployment>) {
     this.#client = client;
@@ -59,14 +59,13 @@ export class DeploymentApplier {
     desired: KubeObject,
     { existing, ownerUid }: { existing: Deployment | undefined; ownerUid: string },
   ): Promise<Result<Deployment, PoolProblem>> {
-    const key = keyOf(desired);
     const text = canonicalJson(desired);
-    if (existing !== undefined && this.#stands(key, text, existing)) return ok(existing);
+    if (existing !== undefined && this.#stands(text, existing)) return ok(existing);
     if (existing !== undefined && !isOwnedBy(existing, ownerUid)) return fail(notOurs(desired));
     try {
       const applied = await applyObject<Deployment>(this.#client, resources.deployments, over(existing, desired));
       const { uid, generation } = applied.metadata;
-      this.#applied.set(key, { text, uid, generation });
+      this.#applied = { text, uid, generation };
       this.#deployments.adopt(applied);
       return ok(applied);
     } catch (error) {
@@ -75,12 +74,8 @@ export class DeploymentApplier {
     }
   }
 
-  forget(key: string): void {
-    this.#applied.delete(key);
-  }
-
-  #stands(key: string, text: string, { metadata }: Deployment): boolean {
-    const applied = this.#applied.get(key);
+  #stands(text: string, { metadata }: Deployment): boolean {
+    const applied = this.#applied;
     return applied?.text === text && applied.uid === metadata.uid && applied.generation === metadata.generation;
   }
 }

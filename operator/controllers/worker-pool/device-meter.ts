@@ -7,7 +7,6 @@ import {
   type DeviceSeconds,
   type DeviceUse,
 } from '#core/scaling/device-time.ts';
-import { keyOf } from '#io/kube/object.ts';
 import { secondsTime } from '../../conditions/condition-list.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
 import { isEndedPod } from '../../observed/pod-facts.ts';
@@ -34,11 +33,11 @@ interface SeenPods {
 }
 
 /**
- * Adds up for how long the devices of each pool were busy and idle. Every change of a pod or its tasks is reported, so the
+ * Adds up for how long the devices of one pool were busy and idle. Every change of a pod or its tasks is reported, so the
  * use is constant in between. The next operator continues from the status, and counts the time since then as unknown.
  */
 export class DeviceMeter {
-  readonly #meters = new Map<string, Meter>();
+  #meter: Meter | undefined;
 
   /** Returns what the status should show. Undefined for pools that never had an accelerator. */
   look(pool: WorkerPool, seen: SeenPods, nowMs: number): DeviceTime | undefined {
@@ -46,24 +45,20 @@ export class DeviceMeter {
     if (accelerator === undefined) return pool.status?.deviceTime;
     const holders = seen.pods.filter((pod) => pod.spec?.nodeName !== undefined && !isEndedPod(pod));
     const use = useOf(accelerator, holders, seen.running);
-    const known = this.#meters.get(keyOf(pool)) ?? begin(pool, { holders, count: accelerator.count }, nowMs);
+    const known = this.#meter ?? begin(pool, { holders, count: accelerator.count }, nowMs);
     const sum = addUse(known.sum, known.use, Math.max(0, nowMs - known.atMs) / 1_000);
     const isOver = use.held === 0 && known.use.held > 0;
     const isDue = isOver || (use.held > 0 && nowMs - known.shownAtMs >= writeEveryMs);
     const next = { ...known, sum, use, atMs: nowMs };
     const shown = isDue ? { shown: showing(next), shownAtMs: nowMs } : {};
-    this.#meters.set(keyOf(pool), { ...next, ...shown });
-    return this.#meters.get(keyOf(pool))?.shown;
+    this.#meter = { ...next, ...shown };
+    return this.#meter.shown;
   }
 
   /** When the status needs new numbers although nothing else happens. */
-  lookAgainAtMs(poolKey: string): number | undefined {
-    const meter = this.#meters.get(poolKey);
+  lookAgainAtMs(): number | undefined {
+    const meter = this.#meter;
     return meter === undefined || meter.use.held === 0 ? undefined : meter.shownAtMs + writeEveryMs;
-  }
-
-  forget(poolKey: string): void {
-    this.#meters.delete(poolKey);
   }
 }
 

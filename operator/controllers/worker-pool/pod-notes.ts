@@ -11,13 +11,14 @@ import type { PodAnnotator } from './pod-annotator.ts';
 const safeToEvictAnnotation = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 
 /**
- * Notes on each pod whether it runs tasks, for programs that remove nodes. Without a note no node would ever be
+ * Notes on each pod of one pool whether it runs tasks, for programs that remove nodes. Without a note no node would ever be
  * removed, since worker pods have an `emptyDir`.
  */
 export class PodNotes {
   readonly #annotator: PodAnnotator;
   readonly #log: ControllerDeps['log'];
-  readonly #spells = new Map<string, ReadonlyMap<string, Spell>>();
+  /** By pod UID. */
+  #spells: ReadonlyMap<string, Spell> = new Map();
 
   constructor(annotator: PodAnnotator, log: ControllerDeps['log']) {
     this.#annotator = annotator;
@@ -25,16 +26,15 @@ export class PodNotes {
   }
 
   /**
-   * Writes the notes that are due for a pool's pods, if it is known what the pods do. Resolves to the time when more
+   * Writes the notes that are due for the pool's pods, if it is known what the pods do. Resolves to the time when more
    * may be due.
    */
-  async note(poolKey: string, workers: readonly WorkerPod[] | undefined, nowMs: number): Promise<number | undefined> {
+  async note(workers: readonly WorkerPod[] | undefined, nowMs: number): Promise<number | undefined> {
     if (workers === undefined) return undefined;
-    const before = this.#spells.get(poolKey);
     const spells = new Map(
-      workers.map(({ uid, held }) => [uid, continuedSpell(before?.get(uid), held > 0, nowMs)] as const),
+      workers.map(({ uid, held }) => [uid, continuedSpell(this.#spells.get(uid), held > 0, nowMs)] as const),
     );
-    this.#spells.set(poolKey, spells);
+    this.#spells = spells;
     const due = workers.map((pod) => {
       const spell = spells.get(pod.uid);
       return { pod, ...(spell === undefined ? {} : decideNote(spell, notedOf(pod), nowMs)) };
@@ -42,10 +42,6 @@ export class PodNotes {
     await Promise.all(due.flatMap(({ pod, note }) => (note === undefined ? [] : [this.#write(pod, note)])));
     const later = due.flatMap(({ atMs }) => atMs ?? []);
     return later.length === 0 ? undefined : Math.min(...later);
-  }
-
-  forget(poolKey: string): void {
-    this.#spells.delete(poolKey);
   }
 
   /** Does not throw: a note that could not be written is due again at the next reconciliation. */

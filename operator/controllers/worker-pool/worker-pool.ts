@@ -3,37 +3,29 @@ import { fail, type Result } from '#core/base/result.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { sumDemand } from '#core/scaling/demand.ts';
 import { keyOf } from '#io/kube/object.ts';
-import { resources } from '#io/kube/resource.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import { failureOf } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
-import { StatusWriter } from '../../control/status-writer.ts';
 import { type ConnectionMounts, mountsIn, mountsOf } from '../../desired/connection-volume.ts';
 import { buildDeployment, connectionVersionAnnotation } from '../../desired/deployment.ts';
 import { keepLauncher } from '../../desired/kept-launcher.ts';
-import { FutureTimes } from '../../observed/future-times.ts';
 import { mixedRuntimes } from '../../observed/mixed-runtimes.ts';
-import { NamespaceUids } from '../../observed/namespace-uids.ts';
-import { OnlineWorkers } from '../../observed/online-workers.ts';
+import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { TaskTimes } from '../../observed/task-times.ts';
 import { refusedAnnotation } from '../../desired/pod-annotations.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { DeviceMeter } from './device-meter.ts';
-import { DeploymentApplier } from './deployment-applier.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import { scalingSpecOf } from './pool-demand.ts';
 import { PodAnnotator } from './pod-annotator.ts';
-import { PodNotes } from './pod-notes.ts';
 import { PoolScaleIn, restLookMs } from './pool-scale-in.ts';
 import { observePool, type PoolObservation } from './pool-observation.ts';
 import type { PoolPass } from './pool-pass.ts';
+import { newPoolState, type PoolState } from './pool-state.ts';
 import { buildPoolStatus, readyFactsOf } from './pool-status.ts';
 import { reportResize } from './report-resize.ts';
-import { buildDecisions, type Decisions } from './scaling-decision.ts';
-import { ScalingMemory } from './scaling-memory.ts';
+import { buildDecisions } from './scaling-decision.ts';
 
-const statusQuietMs = 1_000;
 /** How soon to check a pool again that has a problem. Some causes are not watched, so their end is not reported. */
 const mendedAfterMs = 10_000;
 /** How soon to ask the API server for a new Deployment if the watch has not reported it. */
@@ -48,31 +40,14 @@ interface PoolDeps extends ControllerDeps {
 export class WorkerPoolController implements Controller {
   readonly name = 'worker-pool';
   readonly #deps: PoolDeps;
-  readonly #applier: DeploymentApplier;
+  readonly #annotator: PodAnnotator;
   readonly #scaleIn: PoolScaleIn;
-  readonly #notes: PodNotes;
-  readonly #writer: StatusWriter<WorkerPool>;
-  readonly #namespaceUids: NamespaceUids;
-  readonly #online = new OnlineWorkers();
-  readonly #devices = new DeviceMeter();
-  readonly #futureTimes = new FutureTimes();
-  readonly #scaling = new ScalingMemory();
-  readonly #decisions = new Map<string, Decisions>();
+  readonly #states = new Map<string, PoolState>();
 
   constructor(deps: PoolDeps) {
-    const { client, reflectors, timers } = deps;
-    const resource = resources.workerPools;
     this.#deps = deps;
-    this.#namespaceUids = new NamespaceUids(client);
-    const annotator = new PodAnnotator(deps);
-    this.#scaleIn = new PoolScaleIn(deps, annotator);
-    this.#notes = new PodNotes(annotator, deps.log);
-    this.#applier = new DeploymentApplier(client, reflectors.deployments);
-    this.#writer = new StatusWriter({
-      ...{ client, resource, timers },
-      reflector: reflectors.workerPools,
-      quietMs: statusQuietMs,
-    });
+    this.#annotator = new PodAnnotator(deps);
+    this.#scaleIn = new PoolScaleIn(deps, this.#annotator);
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
@@ -82,11 +57,12 @@ export class WorkerPoolController implements Controller {
       return undefined;
     }
     const nowMs = this.#deps.nowMs();
-    const pass = await this.#scale(pool, nowMs);
+    const state = this.#stateOf(pool);
+    const pass = await this.#scale(pool, state, nowMs);
     // The namespace is being deleted, so nobody will read the status.
     if (pass.problem?.reason === 'Deleting') return undefined;
-    const decisions = buildDecisions(this.#decisions.get(key) ?? pool.status, pass, nowMs);
-    this.#decisions.set(key, decisions);
+    const decisions = buildDecisions(state.decisions ?? pool.status, pass, nowMs);
+    state.decisions = decisions;
     const fitness = judgeStuck(readyFactsOf(pool, pass), nowMs);
     this.#deps.stuckPools.note(pool, fitness);
     // Pods come before statuses: when many pools grow at once, the last pool does not wait for the status of the first.
@@ -95,30 +71,29 @@ export class WorkerPoolController implements Controller {
       return { requeueAfterMs: lookAfterMs(pass) };
     }
     const seen = { pods: this.#deps.reflectors.pods.group(key), ...defined({ running: pass.seen.running }) };
-    const deviceTime = this.#devices.look(pool, seen, nowMs);
-    const noteAtMs = await this.#notes.note(key, pass.seen.workers, nowMs);
-    const later = await this.#writer.write(pool, buildPoolStatus(pool, pass, { decisions, deviceTime, nowMs }));
+    const deviceTime = state.devices.look(pool, seen, nowMs);
+    const noteAtMs = await state.notes.note(pass.seen.workers, nowMs);
+    const later = await state.writer.write(pool, buildPoolStatus(pool, pass, { decisions, deviceTime, nowMs }));
     return earliest([
       later?.requeueAfterMs,
       ...waitsOf(pass, nowMs),
       untilMs(fitness.lookAgainAtMs, nowMs),
       untilMs(noteAtMs, nowMs),
-      untilMs(this.#devices.lookAgainAtMs(key), nowMs),
+      untilMs(state.devices.lookAgainAtMs(), nowMs),
     ]);
   }
 
-  async #scale(pool: WorkerPool, nowMs: number): Promise<PoolPass> {
-    const key = keyOf(pool);
-    const observed = observePool(pool, await this.#applier.find(key), this.#deps);
-    const pods = this.#futureTimes.correct(key, observed.pods, nowMs);
-    const seen = { ...observed, pods: this.#online.judge(key, { ...observed, pods }, nowMs) };
+  async #scale(pool: WorkerPool, state: PoolState, nowMs: number): Promise<PoolPass> {
+    const observed = observePool(pool, await state.applier.find(keyOf(pool)), this.#deps);
+    const pods = state.futureTimes.correct(observed.pods, nowMs);
+    const seen = { ...observed, pods: state.online.judge({ ...observed, pods }, nowMs) };
     const spec = scalingSpecOf(pool, this.#deps.taskTimes.meanOf(pool));
-    const verdict = this.#scaling.decide(key, pool.spec.paused === true ? 'Paused' : spec, seen, nowMs);
+    const verdict = state.scaling.decide(pool.spec.paused === true ? 'Paused' : spec, seen, nowMs);
     const refused = mixedRuntimes(pool, this.#deps.reflectors.workerPools.group(pool.metadata.namespace));
     const wanted = refused === undefined ? startable(verdict.replicas, seen) : 0;
     const { replicas, resting, waitsFor } = await this.#scaleIn.prepare(seen, wanted, spec);
-    const applied = await this.#apply(pool, seen, replicas);
-    this.#scaling.noteApplied(key, verdict, applied.ok ? (applied.value.spec?.replicas ?? replicas) : undefined);
+    const applied = await this.#apply(pool, state, seen, replicas);
+    state.scaling.noteApplied(verdict, applied.ok ? (applied.value.spec?.replicas ?? replicas) : undefined);
     const problem = refused ?? problemOf(seen, applied);
     const deployment = applied.ok ? applied.value : seen.deployment;
     return {
@@ -133,7 +108,12 @@ export class WorkerPoolController implements Controller {
     };
   }
 
-  async #apply(pool: WorkerPool, seen: PoolObservation, replicas: number): Promise<Result<Deployment, PoolProblem>> {
+  async #apply(
+    pool: WorkerPool,
+    state: PoolState,
+    seen: PoolObservation,
+    replicas: number,
+  ): Promise<Result<Deployment, PoolProblem>> {
     if (!seen.queues.ok) return fail(seen.queues.error);
     const refused = refusedAnnotation(pool.spec.podAnnotations, this.#deps.config.allowedPodAnnotations);
     if (refused !== undefined) return fail(refused);
@@ -147,30 +127,39 @@ export class WorkerPoolController implements Controller {
       namespaceChoosesUser: this.#deps.config.namespaceChoosesUser,
       ...defined({
         connectionVersion: connectionVersionOf(seen),
-        namespaceUid: pool.spec.runtime === 'Celery' ? await this.#namespaceUids.of(pool) : undefined,
+        namespaceUid: pool.spec.runtime === 'Celery' ? await this.#namespaceUidOf(pool, state) : undefined,
       }),
     });
     const kept =
       pool.spec.runtime === 'Celery' ? keepLauncher(desired, { ...seen, isWorking: isWorking(seen) }) : desired;
-    return this.#applier.apply(kept, { existing: seen.deployment, ownerUid: pool.metadata.uid });
+    return state.applier.apply(kept, { existing: seen.deployment, ownerUid: pool.metadata.uid });
   }
 
   #imageOf({ spec }: WorkerPool): string {
     return spec.image ?? this.#deps.config.workerImage;
   }
 
+  async #namespaceUidOf({ metadata }: WorkerPool, state: PoolState): Promise<string> {
+    state.namespaceUid ??= await readNamespaceUid(this.#deps.client, metadata.namespace);
+    return state.namespaceUid;
+  }
+
+  #stateOf(pool: WorkerPool): PoolState {
+    const [key, { uid }] = [keyOf(pool), pool.metadata];
+    const known = this.#states.get(key);
+    if (known?.uid === uid) return known;
+    // The pool was deleted and created again between two reconciliations.
+    if (known !== undefined) this.#forget(key);
+    const state = newPoolState(uid, this.#deps, this.#annotator);
+    this.#states.set(key, state);
+    return state;
+  }
+
   #forget(key: string): void {
-    this.#applier.forget(key);
-    this.#namespaceUids.forget(key);
-    this.#online.forget(key);
-    this.#devices.forget(key);
-    this.#futureTimes.forget(key);
+    this.#states.delete(key);
+    // These two are not part of the state, because other pools and controllers read them.
     this.#deps.stuckPools.forget(key);
     this.#deps.taskTimes.forget(key);
-    this.#notes.forget(key);
-    this.#writer.forget(key);
-    this.#scaling.forget(key);
-    this.#decisions.delete(key);
   }
 }
 

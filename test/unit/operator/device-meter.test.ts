@@ -57,11 +57,11 @@ describe('the time of devices', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     const seen = { pods: [aPod('a', 0)], running: new Map() };
     const first = meter.look(pool, seen, at(0));
-    expect(meter.lookAgainAtMs('ml/gpu')).toBe(at(300));
+    expect(meter.lookAgainAtMs()).toBe(at(300));
     expect(meter.look(pool, seen, at(299))).toBe(first);
     expect(seconds(meter.look(pool, seen, at(300)))).toEqual([0, 300, 0]);
     expect(seconds(meter.look(pool, { ...seen, pods: [] }, at(301)))).toEqual([0, 301, 0]);
-    expect(meter.lookAgainAtMs('ml/gpu')).toBeUndefined();
+    expect(meter.lookAgainAtMs()).toBeUndefined();
   });
 
   test('goes on with another operator, which says what nobody saw', () => {

@@ -11,10 +11,10 @@ test('a time that a faster clock gave counts from when it was first seen, and ot
   const times = new FutureTimes();
   const ahead = [pod({ createdAtMs: 500, unscheduledSinceMs: 601_000 })];
   const seen = [pod({ createdAtMs: 500, unscheduledSinceMs: 1_000 })];
-  expect(times.correct('ns/pool', ahead, 1_000)).toEqual(seen);
-  expect(times.correct('ns/pool', ahead, 61_000)).toEqual(seen);
+  expect(times.correct(ahead, 1_000)).toEqual(seen);
+  expect(times.correct(ahead, 61_000)).toEqual(seen);
   // The clock may be set right meanwhile.
-  expect(times.correct('ns/pool', ahead, 700_000)).toEqual(seen);
+  expect(times.correct(ahead, 700_000)).toEqual(seen);
   const again = [pod({ createdAtMs: 500, unscheduledSinceMs: 900_000 })];
-  expect(times.correct('ns/pool', again, 800_000)).toEqual([pod({ createdAtMs: 500, unscheduledSinceMs: 800_000 })]);
+  expect(times.correct(again, 800_000)).toEqual([pod({ createdAtMs: 500, unscheduledSinceMs: 800_000 })]);
 });

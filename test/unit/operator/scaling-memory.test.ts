@@ -15,26 +15,26 @@ const seen = (currentReplicas: number, inFlight: number) => ({
 /** A pool that has had one pod and no work since the time 0. */
 function idlePool(): ScalingMemory {
   const memory = new ScalingMemory();
-  memory.noteApplied('pool', memory.decide('pool', spec, seen(1, 0), 0), 1);
+  memory.noteApplied(memory.decide(spec, seen(1, 0), 0), 1);
   return memory;
 }
 
 test('the delay runs from work that was seen in a pass whose write failed', () => {
   const memory = idlePool();
-  memory.decide('pool', spec, seen(1, 1), 5_000);
-  memory.noteApplied('pool', memory.decide('pool', spec, seen(1, 0), 6_000), 1);
-  expect(memory.decide('pool', spec, seen(1, 0), 15_999).replicas).toBe(1);
-  expect(memory.decide('pool', spec, seen(1, 0), 16_000).replicas).toBe(0);
+  memory.decide(spec, seen(1, 1), 5_000);
+  memory.noteApplied(memory.decide(spec, seen(1, 0), 6_000), 1);
+  expect(memory.decide(spec, seen(1, 0), 15_999).replicas).toBe(1);
+  expect(memory.decide(spec, seen(1, 0), 16_000).replicas).toBe(0);
 });
 
 test('a first pass that failed is forgotten, for it may have seen too few pods', () => {
   const memory = new ScalingMemory();
-  memory.decide('pool', spec, seen(0, 0), 0);
-  expect(memory.decide('pool', spec, seen(5, 0), 100).replicas).toBe(5);
+  memory.decide(spec, seen(0, 0), 0);
+  expect(memory.decide(spec, seen(5, 0), 100).replicas).toBe(5);
 });
 
 test('a pause that was never applied does not end the delay', () => {
   const memory = idlePool();
-  memory.decide('pool', 'Paused', seen(1, 0), 1_000);
-  expect(memory.decide('pool', spec, seen(1, 0), 2_000).replicas).toBe(1);
+  memory.decide('Paused', seen(1, 0), 1_000);
+  expect(memory.decide(spec, seen(1, 0), 2_000).replicas).toBe(1);
 });

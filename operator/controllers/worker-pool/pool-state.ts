@@ -1,0 +1,51 @@
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { resources } from '#io/kube/resource.ts';
+import { StatusWriter } from '../../control/status-writer.ts';
+import { FutureTimes } from '../../observed/future-times.ts';
+import { OnlineWorkers } from '../../observed/online-workers.ts';
+import type { ControllerDeps } from '../controller-deps.ts';
+import { DeploymentApplier } from './deployment-applier.ts';
+import { DeviceMeter } from './device-meter.ts';
+import type { PodAnnotator } from './pod-annotator.ts';
+import { PodNotes } from './pod-notes.ts';
+import type { Decisions } from './scaling-decision.ts';
+import { ScalingMemory } from './scaling-memory.ts';
+
+const statusQuietMs = 1_000;
+
+/** Everything that the controller remembers about one pool between two reconciliations. It is dropped with the pool. */
+export interface PoolState {
+  /** The UID of the pool. A later pool of the same name has another one. */
+  readonly uid: string;
+  readonly applier: DeploymentApplier;
+  readonly writer: StatusWriter<WorkerPool>;
+  readonly notes: PodNotes;
+  readonly online: OnlineWorkers;
+  readonly futureTimes: FutureTimes;
+  readonly devices: DeviceMeter;
+  readonly scaling: ScalingMemory;
+  /** The latest decisions. The status may not show them yet. */
+  decisions?: Decisions;
+  /** Read once, because it cannot change while the pool exists. */
+  namespaceUid?: string;
+}
+
+export function newPoolState(uid: string, deps: ControllerDeps, annotator: PodAnnotator): PoolState {
+  const { client, reflectors, timers, log } = deps;
+  return {
+    uid,
+    applier: new DeploymentApplier(client, reflectors.deployments),
+    writer: new StatusWriter({
+      client,
+      resource: resources.workerPools,
+      reflector: reflectors.workerPools,
+      quietMs: statusQuietMs,
+      timers,
+    }),
+    notes: new PodNotes(annotator, log),
+    online: new OnlineWorkers(),
+    futureTimes: new FutureTimes(),
+    devices: new DeviceMeter(),
+    scaling: new ScalingMemory(),
+  };
+}
