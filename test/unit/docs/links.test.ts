@@ -16,12 +16,41 @@ const pages = [
   ...['docs', 'examples', 'charts'].flatMap(pagesBelow),
 ];
 
+const withoutCode = (path: string): string => readFileSync(join(root, path), 'utf8').replaceAll(/```[\s\S]*?```/g, '');
+
+/** The anchors that GitHub gives to the headings of a page. */
+function anchorsOf(page: string): string[] {
+  return [...withoutCode(page).matchAll(/^#+ (.*)/gm)].map(([, title = '']) =>
+    title
+      .toLowerCase()
+      .replaceAll(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  );
+}
+
 describe('the pages', () => {
   test.each(pages)('%s: every link within the repository leads somewhere', (page) => {
-    const text = readFileSync(join(root, page), 'utf8').replaceAll(/```[\s\S]*?```/g, '');
-    const targets = [...text.matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, target]) => target ?? '');
+    const targets = [...withoutCode(page).matchAll(/\]\(([^)#\s]+)(?:#[^)]*)?\)/g)].map(([, target]) => target ?? '');
     const local = targets.filter((target) => !/^[a-z]+:/.test(target));
     expect(local.filter((target) => !existsSync(join(root, dirname(page), target)))).toEqual([]);
+  });
+
+  test.each(pages)('%s: every link to a section finds its heading', (page) => {
+    const links = [...withoutCode(page).matchAll(/\]\(([^):#\s]*)#([^)]*)\)/g)];
+    const broken = links.filter(
+      ([, target = '', anchor = '']) => !anchorsOf(target === '' ? page : join(dirname(page), target)).includes(anchor),
+    );
+    expect(broken.map(([link]) => link)).toEqual([]);
+  });
+
+  test.each([
+    { index: 'README.md', folder: 'docs' },
+    { index: 'docs/decisions/README.md', folder: 'docs/decisions' },
+  ])('$index leads to every page of $folder', ({ index, folder }) => {
+    const linked = [...withoutCode(index).matchAll(/\]\(([^)#]+)/g)].map(([, to = '']) => join(dirname(index), to));
+    const inFolder = pages.filter((page) => dirname(page) === folder && page !== index);
+    expect(inFolder.length).toBeGreaterThan(20);
+    expect(inFolder.filter((page) => !linked.includes(page))).toEqual([]);
   });
 
   test.each(pages)('%s: no upgrade goes without the values that are new in a chart', (page) => {

@@ -26,10 +26,12 @@ const files = [
   ...folders.map((folder) => `${folder}/workflow.yaml`),
 ];
 const fromFiles = files.flatMap((file) => manifestsIn(read(file)).map((manifest) => ({ where: file, manifest })));
-const fromReadme = [...read('README.md').matchAll(/```yaml\n([\s\S]*?)```/g)]
-  .flatMap(([, text]) => manifestsIn(text ?? ''))
-  .map((manifest) => ({ where: 'README.md', manifest }));
-const all = [...fromFiles, ...fromReadme].map((each) => ({
+const fromPages = ['README.md', 'docs/gpu-pipeline.md'].flatMap((page) =>
+  [...read(page).matchAll(/```yaml\n([\s\S]*?)```/g)]
+    .flatMap(([, text]) => manifestsIn(text ?? ''))
+    .map((manifest) => ({ where: page, manifest })),
+);
+const all = [...fromFiles, ...fromPages].map((each) => ({
   ...each,
   name: `${each.manifest.kind} ${each.manifest.metadata.name}`,
 }));

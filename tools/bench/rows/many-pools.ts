@@ -20,7 +20,6 @@ export const manyPoolsRow: Row = {
       unit: 's',
       better: 'Lower',
       target: 3,
-      note: 'KEDA 2.20.2 with its defaults needed 90.2 s on average and 104.9 s at most for the same, with two shared cores',
     },
     {
       key: 'writes',
@@ -28,7 +27,6 @@ export const manyPoolsRow: Row = {
       unit: '',
       better: 'Lower',
       target: 2 * pools + 1,
-      note: 'KEDA and its autoscalers wrote 4,416 times',
     },
   ],
   ours: (bench) =>

@@ -28,7 +28,6 @@ export const scaleInRow: Row = {
       unit: '',
       better: 'Lower',
       target: 1,
-      note: 'KEDA leaves the choice to Kubernetes, which does not know what pods do',
     },
   ],
   ours: (bench) =>

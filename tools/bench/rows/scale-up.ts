@@ -19,7 +19,6 @@ export const scaleUpRow: Row = {
       unit: 's',
       better: 'Lower',
       target: 0.5,
-      note: 'KEDA 2.20.2 with its defaults needed 79.2 s on average and 104.1 s at most, for ten queues',
     },
   ],
   ours: async (bench) => {
