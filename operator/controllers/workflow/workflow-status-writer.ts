@@ -10,19 +10,24 @@ import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { WriteTurns } from './write-turns.ts';
 
-/** The members that a run's status has only at times. If the new status lacks one, it is removed. */
-const passing = [
-  'finishedAt',
-  'duration',
-  'result',
+/** The members that say how a run goes on. They are wrong once the Workflow has ended, even if its run is lost. */
+const ofLiveRun = [
   'nextDueAt',
   'expectedEnd',
   'pausedQueue',
   'unservedQueue',
   'stuckPool',
   'silentWorker',
-  'failedHandler',
   'detailedProgress',
+] as const;
+
+/** The members that a run's status has only at times. If the new status lacks one, it is removed. */
+const passing = [
+  ...ofLiveRun,
+  'finishedAt',
+  'duration',
+  'result',
+  'failedHandler',
   'notStopped',
   'held',
   'checkpoint',
@@ -146,12 +151,13 @@ export class WorkflowStatusWriter {
 }
 
 /**
- * Members to remove, as `null`. A status without a revision does not come from a run, so it removes nothing that the
- * run wrote.
+ * Members to remove, as `null`. A status without a revision does not come from a run, so it keeps what the run
+ * wrote. If it ends the Workflow, it removes `ofLiveRun`.
  */
 function goneFrom(shown: WorkflowStatus | undefined, next: WorkflowStatus): object {
-  if (next.rev === undefined || shown === undefined) return {};
+  if (shown === undefined || (next.rev === undefined && next.finishedAt === undefined)) return {};
+  const removable = next.rev === undefined ? ofLiveRun : passing;
   return Object.fromEntries(
-    passing.filter((key) => shown[key] !== undefined && next[key] === undefined).map((key) => [key, null]),
+    removable.filter((key) => shown[key] !== undefined && next[key] === undefined).map((key) => [key, null]),
   );
 }

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { describe, expect, test } from 'vitest';
+import { workflowStatusSchema, type WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { WorkflowStatusWriter } from '#operator/controllers/workflow/workflow-status-writer.ts';
@@ -86,4 +86,51 @@ test('after each turn of a run it is shown soon that a task runs, and not for ev
   expect(await isWritten({ ...running, done: 55 })).toBe(false);
   expect(await isWritten({ ...running, done: 55, running: 0, round: 2 })).toBe(true);
   expect(await isWritten({ ...running, done: 55, round: 2 })).toBe(true);
+});
+
+describe('a field that the new status lacks', () => {
+  const fields = Object.keys(workflowStatusSchema.shape);
+
+  /** Writes `next` over a status that has every field. Returns the fields that are left. */
+  async function leftAfter(next: WorkflowStatus): Promise<readonly string[]> {
+    let left: readonly string[] = [];
+    const call = (): Promise<string> => Promise.resolve(JSON.stringify({ metadata: {} }));
+    const adopt = ({ status = {} }: Workflow): void => {
+      left = Object.keys(status);
+    };
+    const deps = { client: { call }, reflectors: { workflows: { adopt } }, nowMs: () => 0 };
+    const metadata = { uid: 'run', name: 'run', namespace: 'n', resourceVersion: '1' };
+    const status = Object.fromEntries(fields.map((field) => [field, 'old']));
+    await new WorkflowStatusWriter(deps as never).write({ metadata, spec: {}, status } as never, next);
+    return left;
+  }
+
+  test('is removed by the status of a run, unless it is kept for a reason', async () => {
+    const kept = {
+      'every status has them': ['observedGeneration', 'conditions', 'state'],
+      'every status of a run has these counts': ['progress', 'done', 'total', 'running', 'failed'],
+      'a run writes them even when they are empty': ['step', 'steps', 'failures', 'handlers'],
+      'they identify the run': ['startedAt', 'run', 'round', 'rev', 'resultTaskId'],
+      'it is written only before a round, and the next operator finds the run by it': ['home'],
+      'they only grow': ['retried', 'lost'],
+    };
+    expect(new Set(await leftAfter({ rev: 2 }))).toEqual(new Set(Object.values(kept).flat()));
+  });
+
+  test('stays while the Workflow waits for its connection', async () => {
+    expect(await leftAfter({ state: 'ConnectionNotReady' })).toEqual(fields);
+  });
+
+  test('goes when the Workflow ends without its run, if it says how the run goes on', async () => {
+    const left = await leftAfter({ state: 'DataLost', finishedAt: startedAt });
+    expect(fields.filter((field) => !left.includes(field))).toEqual([
+      'detailedProgress',
+      'nextDueAt',
+      'expectedEnd',
+      'silentWorker',
+      'pausedQueue',
+      'unservedQueue',
+      'stuckPool',
+    ]);
+  });
 });
