@@ -1,23 +1,21 @@
-import { apiVersion } from '#core/resources/api-group.ts';
+import { apiGroup, apiVersion, resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
 import { unknownField } from '#core/resources/spec-walk.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { checkMetadata } from './check-metadata.ts';
 import { findingAt, findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 
-const kinds = ['Workflow', 'TaskQueue', 'WorkerPool'] as const;
-export type Kind = (typeof kinds)[number];
-
 const topKeys = ['apiVersion', 'kind', 'metadata', 'spec', 'status'];
-const group = apiVersion.split('/')[0] ?? '';
 
-export function kindOf({ kind }: Manifest): Kind | undefined {
-  return kinds.find((each) => each === kind);
+export function kindOf({ kind }: Manifest): ResourceKind | undefined {
+  return resourceKinds.find((each) => each === kind);
 }
 
 /** An object of somebody else: a Secret, a Namespace. Nothing is said about it. */
 export function isForeign({ kind, apiVersion: version }: Manifest): boolean {
-  return kind !== '' && version !== '' && !version.startsWith(`${group}/`) && !kinds.some((each) => each === kind);
+  return (
+    kind !== '' && version !== '' && !version.startsWith(`${apiGroup}/`) && !resourceKinds.some((each) => each === kind)
+  );
 }
 
 /** What is wrong with an object around its spec. */
@@ -42,6 +40,8 @@ export function checkObject(manifest: Manifest): readonly Finding[] {
 }
 
 function kindMessage(kind: string): string {
-  const near = nearestWord(kind, kinds);
-  return near === undefined ? `must be one of ${kinds.join(', ')}` : `there is no such kind; did you mean ${near}?`;
+  const near = nearestWord(kind, resourceKinds);
+  return near === undefined
+    ? `must be one of ${resourceKinds.join(', ')}`
+    : `there is no such kind; did you mean ${near}?`;
 }

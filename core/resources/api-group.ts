@@ -13,3 +13,5 @@ export const resourceNames = {
 } as const;
 
 export type ResourceKind = keyof typeof resourceNames;
+
+export const resourceKinds = Object.keys(resourceNames) as readonly ResourceKind[];

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
+import { resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
 import { connectionKeys } from '#core/connection/connection.ts';
 import { buildCustomResourceDefinition } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
@@ -14,12 +14,11 @@ import { reasonTables } from './reference-page.ts';
 
 /** Every name that users' programs, files and scripts may contain, by kind of name. */
 export function releasedNames(): ReadonlyMap<string, readonly string[]> {
-  const kinds = Object.keys(resourceNames) as ResourceKind[];
   return new Map([
     ['Exports of the package', exportedNames()],
     ['Commands and options of the command line', optionNames()],
     ['Commands and options of kubectl arpeggio', pluginNames()],
-    ...kinds.map((kind) => [`Fields of ${kind}`, fieldNames(schemaOf(kind))] as const),
+    ...resourceKinds.map((kind) => [`Fields of ${kind}`, fieldNames(schemaOf(kind))] as const),
     ...Object.entries(reasonTables).map(([title, table]) => [`Reasons: ${title}`, Object.keys(table)] as const),
     ['Keys of a connection Secret', Object.keys(connectionKeys)],
     ['Values of the Helm chart', chartValues()],

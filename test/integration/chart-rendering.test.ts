@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { load, loadAll } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { dashboardLabels } from '#cli/kubectl/dashboard/open-dashboard.ts';
+import { apiGroup, resourceKinds, resourceNames } from '#core/resources/api-group.ts';
 import { isNotPermitted } from '#io/redis/not-permitted.ts';
 import { clientPrograms, controlPlaneBinary } from '../../tools/cluster/binary.ts';
 import { runCommand, tryCommand } from '../../tools/cluster/command.ts';
@@ -32,6 +33,7 @@ type Manifest = {
   metadata: { name: string; namespace?: string; labels?: object; annotations?: Record<string, string> };
   spec: Record<string, unknown>;
   roleRef?: { name: string };
+  rules?: { apiGroups: string[]; resources: string[]; verbs: string[] }[];
 };
 
 async function rendered(...values: string[]): Promise<Manifest[]> {
@@ -104,13 +106,32 @@ describe('rendering', () => {
 
   test('carries the CRDs of the repository, kept when the chart goes', async () => {
     const manifests = (await rendered()).filter(({ kind }) => kind === 'CustomResourceDefinition');
-    expect(manifests).toHaveLength(3);
+    expect(manifests).toHaveLength(resourceKinds.length);
     for (const { metadata, spec } of manifests) {
       const file = join(REPOSITORY, 'crds', `${metadata.name.split('.')[0] ?? ''}.yaml`);
       expect(spec).toEqual((load(readFileSync(file, 'utf8')) as Manifest).spec);
       expect(metadata.annotations).toEqual({ 'helm.sh/resource-policy': 'keep' });
     }
     expect(named(await rendered('crds.install=false'), 'CustomResourceDefinition')).toEqual([]);
+  });
+
+  test('names every kind in the roles of the operator, the dashboard and users', async () => {
+    const roles = (await rendered()).filter(({ kind }) => kind === 'ClusterRole');
+    const rightsOf = (...names: string[]): string[] =>
+      roles
+        .filter(({ metadata }) => names.some((name) => metadata.name === `arpeggio-${name}`))
+        .flatMap(({ rules = [] }) => rules.filter(({ apiGroups }) => apiGroups.includes(apiGroup)))
+        .flatMap(({ resources, verbs }) => resources.flatMap((each) => verbs.map((verb) => `${verb} ${each}`)));
+    const toEveryKind = (verbs: string[], subresource = ''): unknown =>
+      expect.arrayContaining(
+        resourceKinds.flatMap((kind) => verbs.map((verb) => `${verb} ${resourceNames[kind].plural}${subresource}`)),
+      );
+    expect(rightsOf('operator')).toEqual(toEveryKind(['get', 'list', 'watch']));
+    expect(rightsOf('operator')).toEqual(toEveryKind(['patch'], '/status'));
+    expect(rightsOf('dashboard-lists')).toEqual(toEveryKind(['list', 'watch']));
+    expect(rightsOf('view')).toEqual(toEveryKind(['get', 'list', 'watch']));
+    // Kubernetes gives the role admin all rights of the role edit.
+    expect(rightsOf('edit', 'admin')).toEqual(toEveryKind(['create', 'update', 'patch', 'delete', 'deletecollection']));
   });
 
   test('leaves out what is switched off', async () => {
