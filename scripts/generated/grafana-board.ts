@@ -146,19 +146,33 @@ export function buildGrafanaBoard(): string {
     return [
       row,
       ...list.map((panel, at) => ({
-        ...{ id: ++id, type: 'timeseries', datasource, title: panel.title, description: panel.description ?? '' },
+        id: ++id,
+        type: 'timeseries',
+        datasource,
+        title: panel.title,
+        description: panel.description ?? '',
         gridPos: { x: (at % 2) * half, y: top + Math.floor(at / 2) * height, w: half, h: height },
         fieldConfig: { defaults: { unit: panel.unit, min: 0 }, overrides: [] },
         options: { legend: { displayMode: 'list', placement: 'bottom' }, tooltip: { mode: 'multi', sort: 'desc' } },
         targets: panel.queries.map(([expr, legendFormat], index) => ({
-          ...{ refId: String.fromCharCode(65 + index), datasource, expr, legendFormat },
+          refId: String.fromCharCode(65 + index),
+          datasource,
+          expr,
+          legendFormat,
         })),
       })),
     ];
   });
   const board = {
-    ...{ title: 'Arpeggio', uid: 'arpeggio', tags: ['arpeggio', 'celery'], schemaVersion: 39, version: 1 },
-    ...{ editable: true, refresh: '30s', time: { from: 'now-3h', to: 'now' }, timezone: 'browser' },
+    title: 'Arpeggio',
+    uid: 'arpeggio',
+    tags: ['arpeggio', 'celery'],
+    schemaVersion: 39,
+    version: 1,
+    editable: true,
+    refresh: '30s',
+    time: { from: 'now-3h', to: 'now' },
+    timezone: 'browser',
     templating: { list: [datasourceVariable, namespaceVariable] },
     panels,
   };
@@ -168,7 +182,15 @@ export function buildGrafanaBoard(): string {
 const datasourceVariable = { name: 'datasource', label: 'Prometheus', type: 'datasource', query: 'prometheus' };
 
 const namespaceVariable = {
-  ...{ name: 'namespace', label: 'Namespace', type: 'query', datasource, refresh: 2, sort: 1 },
-  ...{ query: 'label_values(arpeggio_queue_paused, namespace)', includeAll: true, multi: true, allValue: '.*' },
+  name: 'namespace',
+  label: 'Namespace',
+  type: 'query',
+  datasource,
+  refresh: 2,
+  sort: 1,
+  query: 'label_values(arpeggio_queue_paused, namespace)',
+  includeAll: true,
+  multi: true,
+  allValue: '.*',
   current: { text: 'All', value: '$__all' },
 };

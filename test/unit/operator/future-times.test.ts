@@ -3,7 +3,10 @@ import type { PodFacts } from '#operator/conditions/pool-pods.ts';
 import { FutureTimes } from '#operator/observed/future-times.ts';
 
 const pod = (times: Partial<PodFacts>): PodFacts => ({
-  ...{ name: 'a', isReady: false, isUnscheduled: true, restarts: 0 },
+  name: 'a',
+  isReady: false,
+  isUnscheduled: true,
+  restarts: 0,
   ...times,
 });
 

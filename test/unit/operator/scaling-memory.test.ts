@@ -3,7 +3,11 @@ import type { ScalingSpec } from '#core/scaling/decide.ts';
 import { ScalingMemory } from '#operator/controllers/worker-pool/scaling-memory.ts';
 
 const spec: ScalingSpec = {
-  ...{ kind: 'Auto', minReplicas: 0, maxReplicas: 9, slotsPerReplica: 1, tasksPerSlot: 1 },
+  kind: 'Auto',
+  minReplicas: 0,
+  maxReplicas: 9,
+  slotsPerReplica: 1,
+  tasksPerSlot: 1,
   scaleDownDelayMs: 10_000,
 };
 

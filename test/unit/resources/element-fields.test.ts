@@ -23,7 +23,10 @@ describe('a task takes', () => {
     { retry: {} },
     {
       retry: {
-        ...{ maxRetries: 0, backoff: '0s', maxBackoff: '1h', jitter: false },
+        maxRetries: 0,
+        backoff: '0s',
+        maxBackoff: '1h',
+        jitter: false,
         ...{
           for: ['TimeoutError', 'requests.exceptions.Timeout'],
           when: 'attempt < 3',
