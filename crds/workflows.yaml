@@ -263,8 +263,8 @@ spec:
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -275,21 +275,20 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -297,6 +296,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -315,18 +315,15 @@ spec:
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -335,7 +332,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -344,11 +340,9 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -358,27 +352,24 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -386,8 +377,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -395,6 +386,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -427,8 +419,8 @@ spec:
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -439,21 +431,20 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -461,6 +452,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -479,18 +471,15 @@ spec:
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -499,7 +488,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -508,11 +496,9 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -522,27 +508,24 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -550,8 +533,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -559,6 +542,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -600,7 +584,6 @@ spec:
                           - Fail
                           - Continue
                       task:
-                        description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                         type: string
                         minLength: 1
                         maxLength: 255
@@ -608,13 +591,14 @@ spec:
                           - rule: self.matches(r"^[^\s*?[\]]+$")
                             message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                         nullable: true
+                        description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                       args:
                         maxItems: 1000
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -625,21 +609,20 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -647,6 +630,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -665,18 +649,15 @@ spec:
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -685,7 +666,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -694,11 +674,9 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -708,27 +686,24 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -736,8 +711,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -745,6 +720,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -755,7 +731,6 @@ spec:
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
                       link:
-                        description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                         maxItems: 64
                         type: array
                         items:
@@ -766,88 +741,73 @@ spec:
                               minLength: 1
                               maxLength: 255
                               pattern: ^[^\s*?[\]]+$
-                              description: As in spec.link[].
                             args:
                               maxItems: 1000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: As in spec.link[].
                               nullable: true
                             kwargs:
                               type: object
-                              description: As in spec.link[].
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: As in spec.link[].
                               type: boolean
                               nullable: true
                             queue:
-                              description: As in spec.link[].
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: As in spec.link[].
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: As in spec.link[].
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 64
                               pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                               nullable: true
                             retry:
-                              description: As in spec.link[].
                               type: object
                               properties:
                                 maxRetries:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 maxBackoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 jitter:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: As in spec.link[].
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -857,41 +817,35 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: As in spec.link[].
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -900,8 +854,8 @@ spec:
                           required:
                             - task
                         nullable: true
+                        description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
-                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                         maxItems: 64
                         type: array
                         items:
@@ -912,88 +866,73 @@ spec:
                               minLength: 1
                               maxLength: 255
                               pattern: ^[^\s*?[\]]+$
-                              description: As in spec.link[].
                             args:
                               maxItems: 1000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: As in spec.link[].
                               nullable: true
                             kwargs:
                               type: object
-                              description: As in spec.link[].
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: As in spec.link[].
                               type: boolean
                               nullable: true
                             queue:
-                              description: As in spec.link[].
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: As in spec.link[].
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: As in spec.link[].
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 64
                               pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                               nullable: true
                             retry:
-                              description: As in spec.link[].
                               type: object
                               properties:
                                 maxRetries:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 maxBackoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 jitter:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: As in spec.link[].
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -1003,41 +942,35 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: As in spec.link[].
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -1046,34 +979,30 @@ spec:
                           required:
                             - task
                         nullable: true
+                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       chain:
-                        description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                         maxItems: 10000
                         type: array
                         items:
                           type: object
                           properties:
                             name:
-                              description: A name, unique in the workflow.
                               type: string
                               minLength: 1
                               maxLength: 63
                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                               nullable: true
                             when:
-                              description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             onFailure:
-                              description: Continue.
                               type: string
                               enum:
                                 - Fail
                                 - Continue
                             task:
-                              description: A single task.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -1083,46 +1012,38 @@ spec:
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: Positional arguments.
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: When true the task gets only its own arguments, not the result of the step before.
                               type: boolean
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -1130,66 +1051,53 @@ spec:
                               nullable: true
                             retry:
                               type: object
-                              description: Run the task again when it failed.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             link:
-                              description: Tasks that are called with the result when this succeeded, as Celery link.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             linkError:
-                              description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             chain:
-                              description: Elements that run one after the other, each given the result of the one before.
                               maxItems: 10000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             group:
-                              description: Elements that run side by side, each given the same input.
                               maxItems: 250000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             chord:
-                              description: A group with something to do afterwards.
                               type: object
                               properties:
                                 header:
@@ -1197,21 +1105,16 @@ spec:
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Elements that run side by side, as in a group.
                                 body:
                                   type: object
-                                  description: The element that runs once every element of the header succeeded.
                                   x-kubernetes-preserve-unknown-fields: true
                               required:
                                 - header
                                 - body
                             map:
                               type: object
-                              description: One task, or one element, run for every item of a list.
                               x-kubernetes-preserve-unknown-fields: true
-                          description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                           oneOf:
                             - required:
                                 - task
@@ -1224,34 +1127,30 @@ spec:
                             - required:
                                 - map
                         nullable: true
+                        description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                       group:
-                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                         maxItems: 250000
                         type: array
                         items:
                           type: object
                           properties:
                             name:
-                              description: A name, unique in the workflow.
                               type: string
                               minLength: 1
                               maxLength: 63
                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                               nullable: true
                             when:
-                              description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             onFailure:
-                              description: Continue.
                               type: string
                               enum:
                                 - Fail
                                 - Continue
                             task:
-                              description: A single task.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -1261,46 +1160,38 @@ spec:
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: Positional arguments.
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: When true the task gets only its own arguments, not the result of the step before.
                               type: boolean
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -1308,66 +1199,53 @@ spec:
                               nullable: true
                             retry:
                               type: object
-                              description: Run the task again when it failed.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             link:
-                              description: Tasks that are called with the result when this succeeded, as Celery link.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             linkError:
-                              description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             chain:
-                              description: Elements that run one after the other, each given the result of the one before.
                               maxItems: 10000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             group:
-                              description: Elements that run side by side, each given the same input.
                               maxItems: 250000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             chord:
-                              description: A group with something to do afterwards.
                               type: object
                               properties:
                                 header:
@@ -1375,21 +1253,16 @@ spec:
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Elements that run side by side, as in a group.
                                 body:
                                   type: object
-                                  description: The element that runs once every element of the header succeeded.
                                   x-kubernetes-preserve-unknown-fields: true
                               required:
                                 - header
                                 - body
                             map:
                               type: object
-                              description: One task, or one element, run for every item of a list.
                               x-kubernetes-preserve-unknown-fields: true
-                          description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                           oneOf:
                             - required:
                                 - task
@@ -1402,8 +1275,8 @@ spec:
                             - required:
                                 - map
                         nullable: true
+                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                       chord:
-                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                         type: object
                         properties:
                           header:
@@ -1413,26 +1286,22 @@ spec:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -1442,46 +1311,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -1489,66 +1350,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -1556,21 +1404,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                               oneOf:
                                 - required:
                                     - task
@@ -1582,31 +1425,26 @@ spec:
                                     - chord
                                 - required:
                                     - map
-                            description: Elements that run side by side, as in a group.
                           body:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -1616,46 +1454,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -1663,66 +1493,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -1730,21 +1547,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                             oneOf:
                               - required:
                                   - task
@@ -1760,12 +1572,11 @@ spec:
                           - header
                           - body
                         nullable: true
+                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                       map:
-                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.
                         type: object
                         properties:
                           task:
-                            description: The task to call for every item, with its own fields beside it.
                             type: string
                             minLength: 1
                             maxLength: 255
@@ -1774,7 +1585,6 @@ spec:
                                 message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                             nullable: true
                           args:
-                            description: Positional arguments after the item.
                             maxItems: 1000
                             type: array
                             items:
@@ -1782,25 +1592,21 @@ spec:
                             nullable: true
                           kwargs:
                             type: object
-                            description: Named arguments.
                             x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                           queue:
-                            description: TaskQueue of this namespace to send the task to.
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           priority:
-                            description: 9 is the most urgent, 0 the least, on every broker.
                             type: integer
                             minimum: 0
                             maximum: 9
                             format: int64
                             nullable: true
                           countdown:
-                            description: Run the task so long after it became due, 90s say.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -1809,7 +1615,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           eta:
-                            description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                             type: string
                             maxLength: 64
                             x-kubernetes-validations:
@@ -1817,7 +1622,6 @@ spec:
                                 message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                             nullable: true
                           expires:
-                            description: The task fails with Expired if no worker began it by then.
                             type: string
                             minLength: 2
                             maxLength: 64
@@ -1826,18 +1630,15 @@ spec:
                                 message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                             nullable: true
                           retry:
-                            description: Run the task again when it failed.
                             type: object
                             properties:
                               maxRetries:
-                                description: Attempts after the first one.
                                 type: integer
                                 minimum: 0
                                 maximum: 1000
                                 format: int64
                                 nullable: true
                               backoff:
-                                description: The wait before the first retry, doubled for each further one.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -1846,7 +1647,6 @@ spec:
                                     message: is no duration; write 90s, 10m or 1h30m
                                 nullable: true
                               maxBackoff:
-                                description: The longest wait between two attempts.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -1855,11 +1655,9 @@ spec:
                                     message: is no duration; write 90s, 10m or 1h30m
                                 nullable: true
                               jitter:
-                                description: Whether each wait is shortened at random, by half at most, so that many retries do not meet.
                                 type: boolean
                                 nullable: true
                               for:
-                                description: Exceptions to retry after, by the name of their class or one that it is derived from.
                                 minItems: 1
                                 maxItems: 64
                                 type: array
@@ -1869,27 +1667,23 @@ spec:
                                   pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               escalateTo:
-                                description: TaskQueue of this namespace for the retries.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               onLost:
-                                description: What to do when the task was lost with its worker.
                                 type: string
                                 enum:
                                   - Retry
                                   - Fail
                             nullable: true
                           timeLimit:
-                            description: The longest an attempt may run.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -1898,7 +1692,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           softTimeLimit:
-                            description: When an attempt is told to come to an end by itself.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -1907,7 +1700,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           waitLimit:
-                            description: The longest an attempt may wait for a worker once it is due.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -1916,21 +1708,17 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           over:
-                            description: The items, any JSON.
                             maxItems: 100000
                             type: array
                             items:
                               x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                           range:
-                            description: Integers as items.
                             x-kubernetes-preserve-unknown-fields: true
                           unpack:
-                            description: When true every item is a list, and its entries are the arguments.
                             type: boolean
                             nullable: true
                           chunk:
-                            description: Send so many items with one message, which one worker runs in turn.
                             type: integer
                             minimum: 1
                             maximum: 100000
@@ -1940,26 +1728,22 @@ spec:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -1969,46 +1753,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -2016,66 +1792,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -2083,17 +1846,13 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
-                            description: Instead of task.
                             oneOf:
                               - required:
                                   - task
@@ -2105,7 +1864,8 @@ spec:
                                   - chord
                             nullable: true
                         nullable: true
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
+                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
+                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
                     x-kubernetes-validations:
                       - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                         message: give exactly one of task, chain, group, chord, map
@@ -2125,30 +1885,30 @@ spec:
                         pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                         nullable: true
                       when:
-                        description: 'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.'
                         type: string
                         minLength: 1
                         maxLength: 2048
                         nullable: true
+                        description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
                       onFailure:
-                        description: 'Continue: when this failed, go on as if it had returned null. Fail when absent.'
                         type: string
                         enum:
                           - Fail
                           - Continue
+                        description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
                       task:
-                        description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                         type: string
                         minLength: 1
                         maxLength: 255
                         pattern: ^[^\s*?[\]]+$
+                        description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                       args:
                         maxItems: 1000
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -2159,26 +1919,26 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -2193,36 +1953,30 @@ spec:
                         pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -2232,39 +1986,37 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -2273,7 +2025,6 @@ spec:
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
                       link:
-                        description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                         maxItems: 64
                         type: array
                         items:
@@ -2284,88 +2035,73 @@ spec:
                               minLength: 1
                               maxLength: 255
                               pattern: ^[^\s*?[\]]+$
-                              description: As in spec.link[].
                             args:
                               maxItems: 1000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: As in spec.link[].
                               nullable: true
                             kwargs:
                               type: object
-                              description: As in spec.link[].
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: As in spec.link[].
                               type: boolean
                               nullable: true
                             queue:
-                              description: As in spec.link[].
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: As in spec.link[].
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: As in spec.link[].
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 64
                               pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                               nullable: true
                             retry:
-                              description: As in spec.link[].
                               type: object
                               properties:
                                 maxRetries:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 maxBackoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 jitter:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: As in spec.link[].
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -2375,41 +2111,35 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: As in spec.link[].
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -2418,8 +2148,8 @@ spec:
                           required:
                             - task
                         nullable: true
+                        description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
-                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                         maxItems: 64
                         type: array
                         items:
@@ -2430,88 +2160,73 @@ spec:
                               minLength: 1
                               maxLength: 255
                               pattern: ^[^\s*?[\]]+$
-                              description: As in spec.link[].
                             args:
                               maxItems: 1000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: As in spec.link[].
                               nullable: true
                             kwargs:
                               type: object
-                              description: As in spec.link[].
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: As in spec.link[].
                               type: boolean
                               nullable: true
                             queue:
-                              description: As in spec.link[].
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: As in spec.link[].
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: As in spec.link[].
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 64
                               pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                               nullable: true
                             retry:
-                              description: As in spec.link[].
                               type: object
                               properties:
                                 maxRetries:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 maxBackoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 jitter:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: As in spec.link[].
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -2521,41 +2236,35 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: As in spec.link[].
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -2564,34 +2273,30 @@ spec:
                           required:
                             - task
                         nullable: true
+                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       chain:
-                        description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                         maxItems: 10000
                         type: array
                         items:
                           type: object
                           properties:
                             name:
-                              description: A name, unique in the workflow.
                               type: string
                               minLength: 1
                               maxLength: 63
                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                               nullable: true
                             when:
-                              description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             onFailure:
-                              description: Continue.
                               type: string
                               enum:
                                 - Fail
                                 - Continue
                             task:
-                              description: A single task.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -2601,46 +2306,38 @@ spec:
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: Positional arguments.
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: When true the task gets only its own arguments, not the result of the step before.
                               type: boolean
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -2648,66 +2345,53 @@ spec:
                               nullable: true
                             retry:
                               type: object
-                              description: Run the task again when it failed.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             link:
-                              description: Tasks that are called with the result when this succeeded, as Celery link.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             linkError:
-                              description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             chain:
-                              description: Elements that run one after the other, each given the result of the one before.
                               maxItems: 10000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             group:
-                              description: Elements that run side by side, each given the same input.
                               maxItems: 250000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             chord:
-                              description: A group with something to do afterwards.
                               type: object
                               properties:
                                 header:
@@ -2715,21 +2399,16 @@ spec:
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Elements that run side by side, as in a group.
                                 body:
                                   type: object
-                                  description: The element that runs once every element of the header succeeded.
                                   x-kubernetes-preserve-unknown-fields: true
                               required:
                                 - header
                                 - body
                             map:
                               type: object
-                              description: One task, or one element, run for every item of a list.
                               x-kubernetes-preserve-unknown-fields: true
-                          description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                           oneOf:
                             - required:
                                 - task
@@ -2741,34 +2420,30 @@ spec:
                                 - chord
                             - required:
                                 - map
+                        description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                       group:
-                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                         maxItems: 250000
                         type: array
                         items:
                           type: object
                           properties:
                             name:
-                              description: A name, unique in the workflow.
                               type: string
                               minLength: 1
                               maxLength: 63
                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                               nullable: true
                             when:
-                              description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             onFailure:
-                              description: Continue.
                               type: string
                               enum:
                                 - Fail
                                 - Continue
                             task:
-                              description: A single task.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -2778,46 +2453,38 @@ spec:
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: Positional arguments.
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: When true the task gets only its own arguments, not the result of the step before.
                               type: boolean
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -2825,66 +2492,53 @@ spec:
                               nullable: true
                             retry:
                               type: object
-                              description: Run the task again when it failed.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             link:
-                              description: Tasks that are called with the result when this succeeded, as Celery link.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             linkError:
-                              description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             chain:
-                              description: Elements that run one after the other, each given the result of the one before.
                               maxItems: 10000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             group:
-                              description: Elements that run side by side, each given the same input.
                               maxItems: 250000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             chord:
-                              description: A group with something to do afterwards.
                               type: object
                               properties:
                                 header:
@@ -2892,21 +2546,16 @@ spec:
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Elements that run side by side, as in a group.
                                 body:
                                   type: object
-                                  description: The element that runs once every element of the header succeeded.
                                   x-kubernetes-preserve-unknown-fields: true
                               required:
                                 - header
                                 - body
                             map:
                               type: object
-                              description: One task, or one element, run for every item of a list.
                               x-kubernetes-preserve-unknown-fields: true
-                          description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                           oneOf:
                             - required:
                                 - task
@@ -2918,8 +2567,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                       chord:
-                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                         type: object
                         properties:
                           header:
@@ -2929,26 +2578,22 @@ spec:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -2958,46 +2603,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -3005,66 +2642,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -3072,21 +2696,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                               oneOf:
                                 - required:
                                     - task
@@ -3098,31 +2717,26 @@ spec:
                                     - chord
                                 - required:
                                     - map
-                            description: Elements that run side by side, as in a group.
                           body:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -3132,46 +2746,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -3179,66 +2785,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -3246,21 +2839,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                             oneOf:
                               - required:
                                   - task
@@ -3275,19 +2863,17 @@ spec:
                         required:
                           - header
                           - body
+                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                       map:
-                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.
                         type: object
                         properties:
                           task:
-                            description: The task to call for every item, with its own fields beside it.
                             type: string
                             minLength: 1
                             maxLength: 255
                             pattern: ^[^\s*?[\]]+$
                             nullable: true
                           args:
-                            description: Positional arguments after the item.
                             maxItems: 1000
                             type: array
                             items:
@@ -3295,74 +2881,62 @@ spec:
                             nullable: true
                           kwargs:
                             type: object
-                            description: Named arguments.
                             x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                           queue:
-                            description: TaskQueue of this namespace to send the task to.
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           priority:
-                            description: 9 is the most urgent, 0 the least, on every broker.
                             type: integer
                             minimum: 0
                             maximum: 9
                             format: int64
                             nullable: true
                           countdown:
-                            description: Run the task so long after it became due, 90s say.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           eta:
-                            description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                             type: string
                             maxLength: 64
                             pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                             nullable: true
                           expires:
-                            description: The task fails with Expired if no worker began it by then.
                             type: string
                             minLength: 2
                             maxLength: 64
                             pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                             nullable: true
                           retry:
-                            description: Run the task again when it failed.
                             type: object
                             properties:
                               maxRetries:
-                                description: Attempts after the first one.
                                 type: integer
                                 minimum: 0
                                 maximum: 1000
                                 format: int64
                                 nullable: true
                               backoff:
-                                description: The wait before the first retry, doubled for each further one.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               maxBackoff:
-                                description: The longest wait between two attempts.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               jitter:
-                                description: Whether each wait is shortened at random, by half at most, so that many retries do not meet.
                                 type: boolean
                                 nullable: true
                               for:
-                                description: Exceptions to retry after, by the name of their class or one that it is derived from.
                                 minItems: 1
                                 maxItems: 64
                                 type: array
@@ -3372,62 +2946,52 @@ spec:
                                   pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               escalateTo:
-                                description: TaskQueue of this namespace for the retries.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               onLost:
-                                description: What to do when the task was lost with its worker.
                                 type: string
                                 enum:
                                   - Retry
                                   - Fail
                             nullable: true
                           timeLimit:
-                            description: The longest an attempt may run.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           softTimeLimit:
-                            description: When an attempt is told to come to an end by itself.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           waitLimit:
-                            description: The longest an attempt may wait for a worker once it is due.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           over:
-                            description: The items, any JSON.
                             maxItems: 100000
                             type: array
                             items:
                               x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                           range:
-                            description: Integers as items.
                             x-kubernetes-preserve-unknown-fields: true
                           unpack:
-                            description: When true every item is a list, and its entries are the arguments.
                             type: boolean
                             nullable: true
                           chunk:
-                            description: Send so many items with one message, which one worker runs in turn.
                             type: integer
                             minimum: 1
                             maximum: 100000
@@ -3437,26 +3001,22 @@ spec:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -3466,46 +3026,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -3513,66 +3065,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -3580,17 +3119,13 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
-                            description: Instead of task.
                             oneOf:
                               - required:
                                   - task
@@ -3601,7 +3136,8 @@ spec:
                               - required:
                                   - chord
                             nullable: true
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
+                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
+                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -3632,30 +3168,30 @@ spec:
                             pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
+                            description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
                           onFailure:
-                            description: 'Continue: when this failed, go on as if it had returned null. Fail when absent.'
                             type: string
                             enum:
                               - Fail
                               - Continue
+                            description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
                           task:
-                            description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                             type: string
                             minLength: 1
                             maxLength: 255
                             pattern: ^[^\s*?[\]]+$
+                            description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                           args:
                             maxItems: 1000
                             type: array
                             items:
                               x-kubernetes-preserve-unknown-fields: true
-                            description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                             nullable: true
+                            description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                           kwargs:
                             type: object
                             description: 'Named arguments: any JSON for each.'
@@ -3666,26 +3202,26 @@ spec:
                             type: boolean
                             nullable: true
                           queue:
-                            description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
+                            description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                           priority:
-                            description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                             type: integer
                             minimum: 0
                             maximum: 9
                             format: int64
                             nullable: true
+                            description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                           countdown:
-                            description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
+                            description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                           eta:
                             description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                             type: string
@@ -3700,36 +3236,30 @@ spec:
                             pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                             nullable: true
                           retry:
-                            description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                             type: object
                             properties:
                               maxRetries:
-                                description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                                 type: integer
                                 minimum: 0
                                 maximum: 1000
                                 format: int64
                                 nullable: true
                               backoff:
-                                description: The wait before the first retry, doubled for each further one; 1s when absent.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               maxBackoff:
-                                description: The longest wait between two attempts; 10m when absent.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               jitter:
-                                description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                                 type: boolean
                                 nullable: true
                               for:
-                                description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                                 minItems: 1
                                 maxItems: 64
                                 type: array
@@ -3739,39 +3269,37 @@ spec:
                                   pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                 nullable: true
                               when:
-                                description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               escalateTo:
-                                description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               onLost:
-                                description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                                 type: string
                                 enum:
                                   - Retry
                                   - Fail
                             nullable: true
+                            description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                           timeLimit:
-                            description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
+                            description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                           softTimeLimit:
-                            description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
+                            description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                           waitLimit:
                             description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                             type: string
@@ -3780,7 +3308,6 @@ spec:
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           link:
-                            description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                             maxItems: 64
                             type: array
                             items:
@@ -3791,88 +3318,73 @@ spec:
                                   minLength: 1
                                   maxLength: 255
                                   pattern: ^[^\s*?[\]]+$
-                                  description: As in spec.link[].
                                 args:
                                   maxItems: 1000
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: As in spec.link[].
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: As in spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: As in spec.link[].
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 64
                                   pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                   nullable: true
                                 retry:
-                                  description: As in spec.link[].
                                   type: object
                                   properties:
                                     maxRetries:
-                                      description: As in spec.link[].
                                       type: integer
                                       minimum: 0
                                       maximum: 1000
                                       format: int64
                                       nullable: true
                                     backoff:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     maxBackoff:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     jitter:
-                                      description: As in spec.link[].
                                       type: boolean
                                       nullable: true
                                     for:
-                                      description: As in spec.link[].
                                       minItems: 1
                                       maxItems: 64
                                       type: array
@@ -3882,41 +3394,35 @@ spec:
                                         pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                       nullable: true
                                     when:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 1
                                       maxLength: 2048
                                       nullable: true
                                     escalateTo:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       nullable: true
                                     onLost:
-                                      description: As in spec.link[].
                                       type: string
                                       enum:
                                         - Retry
                                         - Fail
                                   nullable: true
                                 timeLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
@@ -3925,8 +3431,8 @@ spec:
                               required:
                                 - task
                             nullable: true
+                            description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                           linkError:
-                            description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                             maxItems: 64
                             type: array
                             items:
@@ -3937,88 +3443,73 @@ spec:
                                   minLength: 1
                                   maxLength: 255
                                   pattern: ^[^\s*?[\]]+$
-                                  description: As in spec.link[].
                                 args:
                                   maxItems: 1000
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: As in spec.link[].
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: As in spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: As in spec.link[].
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 64
                                   pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                   nullable: true
                                 retry:
-                                  description: As in spec.link[].
                                   type: object
                                   properties:
                                     maxRetries:
-                                      description: As in spec.link[].
                                       type: integer
                                       minimum: 0
                                       maximum: 1000
                                       format: int64
                                       nullable: true
                                     backoff:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     maxBackoff:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     jitter:
-                                      description: As in spec.link[].
                                       type: boolean
                                       nullable: true
                                     for:
-                                      description: As in spec.link[].
                                       minItems: 1
                                       maxItems: 64
                                       type: array
@@ -4028,41 +3519,35 @@ spec:
                                         pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                       nullable: true
                                     when:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 1
                                       maxLength: 2048
                                       nullable: true
                                     escalateTo:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       nullable: true
                                     onLost:
-                                      description: As in spec.link[].
                                       type: string
                                       enum:
                                         - Retry
                                         - Fail
                                   nullable: true
                                 timeLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
@@ -4071,34 +3556,30 @@ spec:
                               required:
                                 - task
                             nullable: true
+                            description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                           chain:
-                            description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                             maxItems: 10000
                             type: array
                             items:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -4108,46 +3589,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -4155,66 +3628,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -4222,21 +3682,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                               oneOf:
                                 - required:
                                     - task
@@ -4248,34 +3703,30 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                            description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                           group:
-                            description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                             maxItems: 250000
                             type: array
                             items:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -4285,46 +3736,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -4332,66 +3775,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -4399,21 +3829,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                               oneOf:
                                 - required:
                                     - task
@@ -4425,8 +3850,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                            description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                           chord:
-                            description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                             type: object
                             properties:
                               header:
@@ -4436,26 +3861,22 @@ spec:
                                   type: object
                                   properties:
                                     name:
-                                      description: A name, unique in the workflow.
                                       type: string
                                       minLength: 1
                                       maxLength: 63
                                       pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                       nullable: true
                                     when:
-                                      description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                       type: string
                                       minLength: 1
                                       maxLength: 2048
                                       nullable: true
                                     onFailure:
-                                      description: Continue.
                                       type: string
                                       enum:
                                         - Fail
                                         - Continue
                                     task:
-                                      description: A single task.
                                       type: string
                                       minLength: 1
                                       maxLength: 255
@@ -4465,46 +3886,38 @@ spec:
                                       type: array
                                       items:
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Positional arguments.
                                       nullable: true
                                     kwargs:
                                       type: object
-                                      description: Named arguments.
                                       x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
                                     immutable:
-                                      description: When true the task gets only its own arguments, not the result of the step before.
                                       type: boolean
                                       nullable: true
                                     queue:
-                                      description: TaskQueue of this namespace to send the task to.
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       nullable: true
                                     priority:
-                                      description: 9 is the most urgent, 0 the least, on every broker.
                                       type: integer
                                       minimum: 0
                                       maximum: 9
                                       format: int64
                                       nullable: true
                                     countdown:
-                                      description: Run the task so long after it became due, 90s say.
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     eta:
-                                      description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                       type: string
                                       maxLength: 64
                                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                       nullable: true
                                     expires:
-                                      description: The task fails with Expired if no worker began it by then.
                                       type: string
                                       minLength: 2
                                       maxLength: 64
@@ -4512,66 +3925,53 @@ spec:
                                       nullable: true
                                     retry:
                                       type: object
-                                      description: Run the task again when it failed.
                                       x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
                                     timeLimit:
-                                      description: The longest an attempt may run.
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     softTimeLimit:
-                                      description: When an attempt is told to come to an end by itself.
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     waitLimit:
-                                      description: The longest an attempt may wait for a worker once it is due.
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     link:
-                                      description: Tasks that are called with the result when this succeeded, as Celery link.
                                       maxItems: 64
                                       type: array
                                       items:
                                         type: object
-                                        description: A task, written like spec.link[].
                                         x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
                                     linkError:
-                                      description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                       maxItems: 64
                                       type: array
                                       items:
                                         type: object
-                                        description: A task, written like spec.link[].
                                         x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
                                     chain:
-                                      description: Elements that run one after the other, each given the result of the one before.
                                       maxItems: 10000
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
                                     group:
-                                      description: Elements that run side by side, each given the same input.
                                       maxItems: 250000
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
                                     chord:
-                                      description: A group with something to do afterwards.
                                       type: object
                                       properties:
                                         header:
@@ -4579,21 +3979,16 @@ spec:
                                           type: array
                                           items:
                                             type: object
-                                            description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                             x-kubernetes-preserve-unknown-fields: true
-                                          description: Elements that run side by side, as in a group.
                                         body:
                                           type: object
-                                          description: The element that runs once every element of the header succeeded.
                                           x-kubernetes-preserve-unknown-fields: true
                                       required:
                                         - header
                                         - body
                                     map:
                                       type: object
-                                      description: One task, or one element, run for every item of a list.
                                       x-kubernetes-preserve-unknown-fields: true
-                                  description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                                   oneOf:
                                     - required:
                                         - task
@@ -4605,31 +4000,26 @@ spec:
                                         - chord
                                     - required:
                                         - map
-                                description: Elements that run side by side, as in a group.
                               body:
                                 type: object
                                 properties:
                                   name:
-                                    description: A name, unique in the workflow.
                                     type: string
                                     minLength: 1
                                     maxLength: 63
                                     pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   onFailure:
-                                    description: Continue.
                                     type: string
                                     enum:
                                       - Fail
                                       - Continue
                                   task:
-                                    description: A single task.
                                     type: string
                                     minLength: 1
                                     maxLength: 255
@@ -4639,46 +4029,38 @@ spec:
                                     type: array
                                     items:
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Positional arguments.
                                     nullable: true
                                   kwargs:
                                     type: object
-                                    description: Named arguments.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   immutable:
-                                    description: When true the task gets only its own arguments, not the result of the step before.
                                     type: boolean
                                     nullable: true
                                   queue:
-                                    description: TaskQueue of this namespace to send the task to.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   priority:
-                                    description: 9 is the most urgent, 0 the least, on every broker.
                                     type: integer
                                     minimum: 0
                                     maximum: 9
                                     format: int64
                                     nullable: true
                                   countdown:
-                                    description: Run the task so long after it became due, 90s say.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   eta:
-                                    description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                     type: string
                                     maxLength: 64
                                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                     nullable: true
                                   expires:
-                                    description: The task fails with Expired if no worker began it by then.
                                     type: string
                                     minLength: 2
                                     maxLength: 64
@@ -4686,66 +4068,53 @@ spec:
                                     nullable: true
                                   retry:
                                     type: object
-                                    description: Run the task again when it failed.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   timeLimit:
-                                    description: The longest an attempt may run.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   softTimeLimit:
-                                    description: When an attempt is told to come to an end by itself.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   waitLimit:
-                                    description: The longest an attempt may wait for a worker once it is due.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   link:
-                                    description: Tasks that are called with the result when this succeeded, as Celery link.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   linkError:
-                                    description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   chain:
-                                    description: Elements that run one after the other, each given the result of the one before.
                                     maxItems: 10000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   group:
-                                    description: Elements that run side by side, each given the same input.
                                     maxItems: 250000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   chord:
-                                    description: A group with something to do afterwards.
                                     type: object
                                     properties:
                                       header:
@@ -4753,21 +4122,16 @@ spec:
                                         type: array
                                         items:
                                           type: object
-                                          description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                           x-kubernetes-preserve-unknown-fields: true
-                                        description: Elements that run side by side, as in a group.
                                       body:
                                         type: object
-                                        description: The element that runs once every element of the header succeeded.
                                         x-kubernetes-preserve-unknown-fields: true
                                     required:
                                       - header
                                       - body
                                   map:
                                     type: object
-                                    description: One task, or one element, run for every item of a list.
                                     x-kubernetes-preserve-unknown-fields: true
-                                description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                                 oneOf:
                                   - required:
                                       - task
@@ -4782,19 +4146,17 @@ spec:
                             required:
                               - header
                               - body
+                            description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                           map:
-                            description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.
                             type: object
                             properties:
                               task:
-                                description: The task to call for every item, with its own fields beside it.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
                                 nullable: true
                               args:
-                                description: Positional arguments after the item.
                                 maxItems: 1000
                                 type: array
                                 items:
@@ -4802,74 +4164,62 @@ spec:
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: Run the task again when it failed.
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: Attempts after the first one.
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: The wait before the first retry, doubled for each further one.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: The longest wait between two attempts.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: Whether each wait is shortened at random, by half at most, so that many retries do not meet.
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: Exceptions to retry after, by the name of their class or one that it is derived from.
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -4879,62 +4229,52 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: TaskQueue of this namespace for the retries.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: What to do when the task was lost with its worker.
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               over:
-                                description: The items, any JSON.
                                 maxItems: 100000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               range:
-                                description: Integers as items.
                                 x-kubernetes-preserve-unknown-fields: true
                               unpack:
-                                description: When true every item is a list, and its entries are the arguments.
                                 type: boolean
                                 nullable: true
                               chunk:
-                                description: Send so many items with one message, which one worker runs in turn.
                                 type: integer
                                 minimum: 1
                                 maximum: 100000
@@ -4944,26 +4284,22 @@ spec:
                                 type: object
                                 properties:
                                   name:
-                                    description: A name, unique in the workflow.
                                     type: string
                                     minLength: 1
                                     maxLength: 63
                                     pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   onFailure:
-                                    description: Continue.
                                     type: string
                                     enum:
                                       - Fail
                                       - Continue
                                   task:
-                                    description: A single task.
                                     type: string
                                     minLength: 1
                                     maxLength: 255
@@ -4973,46 +4309,38 @@ spec:
                                     type: array
                                     items:
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Positional arguments.
                                     nullable: true
                                   kwargs:
                                     type: object
-                                    description: Named arguments.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   immutable:
-                                    description: When true the task gets only its own arguments, not the result of the step before.
                                     type: boolean
                                     nullable: true
                                   queue:
-                                    description: TaskQueue of this namespace to send the task to.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   priority:
-                                    description: 9 is the most urgent, 0 the least, on every broker.
                                     type: integer
                                     minimum: 0
                                     maximum: 9
                                     format: int64
                                     nullable: true
                                   countdown:
-                                    description: Run the task so long after it became due, 90s say.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   eta:
-                                    description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                     type: string
                                     maxLength: 64
                                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                     nullable: true
                                   expires:
-                                    description: The task fails with Expired if no worker began it by then.
                                     type: string
                                     minLength: 2
                                     maxLength: 64
@@ -5020,66 +4348,53 @@ spec:
                                     nullable: true
                                   retry:
                                     type: object
-                                    description: Run the task again when it failed.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   timeLimit:
-                                    description: The longest an attempt may run.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   softTimeLimit:
-                                    description: When an attempt is told to come to an end by itself.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   waitLimit:
-                                    description: The longest an attempt may wait for a worker once it is due.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   link:
-                                    description: Tasks that are called with the result when this succeeded, as Celery link.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   linkError:
-                                    description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   chain:
-                                    description: Elements that run one after the other, each given the result of the one before.
                                     maxItems: 10000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   group:
-                                    description: Elements that run side by side, each given the same input.
                                     maxItems: 250000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   chord:
-                                    description: A group with something to do afterwards.
                                     type: object
                                     properties:
                                       header:
@@ -5087,17 +4402,13 @@ spec:
                                         type: array
                                         items:
                                           type: object
-                                          description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                           x-kubernetes-preserve-unknown-fields: true
-                                        description: Elements that run side by side, as in a group.
                                       body:
                                         type: object
-                                        description: The element that runs once every element of the header succeeded.
                                         x-kubernetes-preserve-unknown-fields: true
                                     required:
                                       - header
                                       - body
-                                description: Instead of task.
                                 oneOf:
                                   - required:
                                       - task
@@ -5108,7 +4419,8 @@ spec:
                                   - required:
                                       - chord
                                 nullable: true
-                        description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
+                            description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
+                        description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
                         oneOf:
                           - required:
                               - task
@@ -5134,19 +4446,18 @@ spec:
                               message: 'is no name: letters, digits and _ only, and no digit at the front'
                           nullable: true
                         when:
-                          description: 'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.'
                           type: string
                           minLength: 1
                           maxLength: 2048
                           nullable: true
+                          description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
                         onFailure:
-                          description: 'Continue: when this failed, go on as if it had returned null. Fail when absent.'
                           type: string
                           enum:
                             - Fail
                             - Continue
+                          description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
                         task:
-                          description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                           type: string
                           minLength: 1
                           maxLength: 255
@@ -5154,13 +4465,14 @@ spec:
                             - rule: self.matches(r"^[^\s*?[\]]+$")
                               message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                           nullable: true
+                          description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                         args:
                           maxItems: 1000
                           type: array
                           items:
                             x-kubernetes-preserve-unknown-fields: true
-                          description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                           nullable: true
+                          description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                         kwargs:
                           type: object
                           description: 'Named arguments: any JSON for each.'
@@ -5171,21 +4483,20 @@ spec:
                           type: boolean
                           nullable: true
                         queue:
-                          description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                           type: string
                           minLength: 1
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           nullable: true
+                          description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                         priority:
-                          description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                           type: integer
                           minimum: 0
                           maximum: 9
                           format: int64
                           nullable: true
+                          description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                         countdown:
-                          description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -5193,6 +4504,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                         eta:
                           description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                           type: string
@@ -5211,18 +4523,15 @@ spec:
                               message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                           nullable: true
                         retry:
-                          description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                           type: object
                           properties:
                             maxRetries:
-                              description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                               type: integer
                               minimum: 0
                               maximum: 1000
                               format: int64
                               nullable: true
                             backoff:
-                              description: The wait before the first retry, doubled for each further one; 1s when absent.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -5231,7 +4540,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             maxBackoff:
-                              description: The longest wait between two attempts; 10m when absent.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -5240,11 +4548,9 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             jitter:
-                              description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                               type: boolean
                               nullable: true
                             for:
-                              description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                               minItems: 1
                               maxItems: 64
                               type: array
@@ -5254,27 +4560,24 @@ spec:
                                 pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                               nullable: true
                             when:
-                              description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             escalateTo:
-                              description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             onLost:
-                              description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                               type: string
                               enum:
                                 - Retry
                                 - Fail
                           nullable: true
+                          description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                         timeLimit:
-                          description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -5282,8 +4585,8 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                         softTimeLimit:
-                          description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -5291,6 +4594,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                         waitLimit:
                           description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                           type: string
@@ -5301,7 +4605,6 @@ spec:
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
                         link:
-                          description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                           maxItems: 64
                           type: array
                           items:
@@ -5312,88 +4615,73 @@ spec:
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
-                                description: As in spec.link[].
                               args:
                                 maxItems: 1000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: As in spec.link[].
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: As in spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: As in spec.link[].
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: As in spec.link[].
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: As in spec.link[].
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: As in spec.link[].
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: As in spec.link[].
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: As in spec.link[].
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: As in spec.link[].
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -5403,41 +4691,35 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: As in spec.link[].
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -5446,8 +4728,8 @@ spec:
                             required:
                               - task
                           nullable: true
+                          description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                         linkError:
-                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                           maxItems: 64
                           type: array
                           items:
@@ -5458,88 +4740,73 @@ spec:
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
-                                description: As in spec.link[].
                               args:
                                 maxItems: 1000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: As in spec.link[].
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: As in spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: As in spec.link[].
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: As in spec.link[].
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: As in spec.link[].
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: As in spec.link[].
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: As in spec.link[].
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: As in spec.link[].
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: As in spec.link[].
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -5549,41 +4816,35 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: As in spec.link[].
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -5592,34 +4853,30 @@ spec:
                             required:
                               - task
                           nullable: true
+                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                         chain:
-                          description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                           maxItems: 10000
                           type: array
                           items:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -5629,46 +4886,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -5676,66 +4925,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -5743,21 +4979,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                             oneOf:
                               - required:
                                   - task
@@ -5770,34 +5001,30 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                          description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                         group:
-                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                           maxItems: 250000
                           type: array
                           items:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -5807,46 +5034,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -5854,66 +5073,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -5921,21 +5127,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                             oneOf:
                               - required:
                                   - task
@@ -5948,8 +5149,8 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                         chord:
-                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                           type: object
                           properties:
                             header:
@@ -5959,26 +5160,22 @@ spec:
                                 type: object
                                 properties:
                                   name:
-                                    description: A name, unique in the workflow.
                                     type: string
                                     minLength: 1
                                     maxLength: 63
                                     pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   onFailure:
-                                    description: Continue.
                                     type: string
                                     enum:
                                       - Fail
                                       - Continue
                                   task:
-                                    description: A single task.
                                     type: string
                                     minLength: 1
                                     maxLength: 255
@@ -5988,46 +5185,38 @@ spec:
                                     type: array
                                     items:
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Positional arguments.
                                     nullable: true
                                   kwargs:
                                     type: object
-                                    description: Named arguments.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   immutable:
-                                    description: When true the task gets only its own arguments, not the result of the step before.
                                     type: boolean
                                     nullable: true
                                   queue:
-                                    description: TaskQueue of this namespace to send the task to.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   priority:
-                                    description: 9 is the most urgent, 0 the least, on every broker.
                                     type: integer
                                     minimum: 0
                                     maximum: 9
                                     format: int64
                                     nullable: true
                                   countdown:
-                                    description: Run the task so long after it became due, 90s say.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   eta:
-                                    description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                     type: string
                                     maxLength: 64
                                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                     nullable: true
                                   expires:
-                                    description: The task fails with Expired if no worker began it by then.
                                     type: string
                                     minLength: 2
                                     maxLength: 64
@@ -6035,66 +5224,53 @@ spec:
                                     nullable: true
                                   retry:
                                     type: object
-                                    description: Run the task again when it failed.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   timeLimit:
-                                    description: The longest an attempt may run.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   softTimeLimit:
-                                    description: When an attempt is told to come to an end by itself.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   waitLimit:
-                                    description: The longest an attempt may wait for a worker once it is due.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   link:
-                                    description: Tasks that are called with the result when this succeeded, as Celery link.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   linkError:
-                                    description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   chain:
-                                    description: Elements that run one after the other, each given the result of the one before.
                                     maxItems: 10000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   group:
-                                    description: Elements that run side by side, each given the same input.
                                     maxItems: 250000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   chord:
-                                    description: A group with something to do afterwards.
                                     type: object
                                     properties:
                                       header:
@@ -6102,21 +5278,16 @@ spec:
                                         type: array
                                         items:
                                           type: object
-                                          description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                           x-kubernetes-preserve-unknown-fields: true
-                                        description: Elements that run side by side, as in a group.
                                       body:
                                         type: object
-                                        description: The element that runs once every element of the header succeeded.
                                         x-kubernetes-preserve-unknown-fields: true
                                     required:
                                       - header
                                       - body
                                   map:
                                     type: object
-                                    description: One task, or one element, run for every item of a list.
                                     x-kubernetes-preserve-unknown-fields: true
-                                description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                                 oneOf:
                                   - required:
                                       - task
@@ -6128,31 +5299,26 @@ spec:
                                       - chord
                                   - required:
                                       - map
-                              description: Elements that run side by side, as in a group.
                             body:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -6162,46 +5328,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -6209,66 +5367,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -6276,21 +5421,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                               oneOf:
                                 - required:
                                     - task
@@ -6306,12 +5446,11 @@ spec:
                             - header
                             - body
                           nullable: true
+                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                         map:
-                          description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.
                           type: object
                           properties:
                             task:
-                              description: The task to call for every item, with its own fields beside it.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -6320,7 +5459,6 @@ spec:
                                   message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                               nullable: true
                             args:
-                              description: Positional arguments after the item.
                               maxItems: 1000
                               type: array
                               items:
@@ -6328,25 +5466,21 @@ spec:
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6355,7 +5489,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               x-kubernetes-validations:
@@ -6363,7 +5496,6 @@ spec:
                                   message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -6372,18 +5504,15 @@ spec:
                                   message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                               nullable: true
                             retry:
-                              description: Run the task again when it failed.
                               type: object
                               properties:
                                 maxRetries:
-                                  description: Attempts after the first one.
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: The wait before the first retry, doubled for each further one.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
@@ -6392,7 +5521,6 @@ spec:
                                       message: is no duration; write 90s, 10m or 1h30m
                                   nullable: true
                                 maxBackoff:
-                                  description: The longest wait between two attempts.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
@@ -6401,11 +5529,9 @@ spec:
                                       message: is no duration; write 90s, 10m or 1h30m
                                   nullable: true
                                 jitter:
-                                  description: Whether each wait is shortened at random, by half at most, so that many retries do not meet.
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: Exceptions to retry after, by the name of their class or one that it is derived from.
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -6415,27 +5541,23 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: TaskQueue of this namespace for the retries.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: What to do when the task was lost with its worker.
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6444,7 +5566,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6453,7 +5574,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6462,21 +5582,17 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             over:
-                              description: The items, any JSON.
                               maxItems: 100000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             range:
-                              description: Integers as items.
                               x-kubernetes-preserve-unknown-fields: true
                             unpack:
-                              description: When true every item is a list, and its entries are the arguments.
                               type: boolean
                               nullable: true
                             chunk:
-                              description: Send so many items with one message, which one worker runs in turn.
                               type: integer
                               minimum: 1
                               maximum: 100000
@@ -6486,26 +5602,22 @@ spec:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -6515,46 +5627,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -6562,66 +5666,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -6629,17 +5720,13 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
-                              description: Instead of task.
                               oneOf:
                                 - required:
                                     - task
@@ -6651,6 +5738,7 @@ spec:
                                     - chord
                               nullable: true
                           nullable: true
+                          description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
                       description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                       x-kubernetes-validations:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
@@ -6685,21 +5773,20 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                     queue:
-                      description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                       type: string
                       minLength: 1
                       maxLength: 253
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                       nullable: true
+                      description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                     priority:
-                      description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                       type: integer
                       minimum: 0
                       maximum: 9
                       format: int64
                       nullable: true
+                      description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                     countdown:
-                      description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -6707,6 +5794,7 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
+                      description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                     eta:
                       description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                       type: string
@@ -6725,18 +5813,15 @@ spec:
                           message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                       nullable: true
                     retry:
-                      description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                       type: object
                       properties:
                         maxRetries:
-                          description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                           type: integer
                           minimum: 0
                           maximum: 1000
                           format: int64
                           nullable: true
                         backoff:
-                          description: The wait before the first retry, doubled for each further one; 1s when absent.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -6745,7 +5830,6 @@ spec:
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
                         maxBackoff:
-                          description: The longest wait between two attempts; 10m when absent.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -6754,11 +5838,9 @@ spec:
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
                         jitter:
-                          description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                           type: boolean
                           nullable: true
                         for:
-                          description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                           minItems: 1
                           maxItems: 64
                           type: array
@@ -6768,27 +5850,24 @@ spec:
                             pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                           nullable: true
                         when:
-                          description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                           type: string
                           minLength: 1
                           maxLength: 2048
                           nullable: true
                         escalateTo:
-                          description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                           type: string
                           minLength: 1
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           nullable: true
                         onLost:
-                          description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                           type: string
                           enum:
                             - Retry
                             - Fail
                       nullable: true
+                      description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                     timeLimit:
-                      description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -6796,8 +5875,8 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
+                      description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                     softTimeLimit:
-                      description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -6805,6 +5884,7 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
+                      description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                     waitLimit:
                       description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                       type: string
@@ -6848,19 +5928,18 @@ spec:
                               message: 'is no name: letters, digits and _ only, and no digit at the front'
                           nullable: true
                         when:
-                          description: 'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.'
                           type: string
                           minLength: 1
                           maxLength: 2048
                           nullable: true
+                          description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
                         onFailure:
-                          description: 'Continue: when this failed, go on as if it had returned null. Fail when absent.'
                           type: string
                           enum:
                             - Fail
                             - Continue
+                          description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
                         task:
-                          description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                           type: string
                           minLength: 1
                           maxLength: 255
@@ -6868,13 +5947,14 @@ spec:
                             - rule: self.matches(r"^[^\s*?[\]]+$")
                               message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                           nullable: true
+                          description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                         args:
                           maxItems: 1000
                           type: array
                           items:
                             x-kubernetes-preserve-unknown-fields: true
-                          description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                           nullable: true
+                          description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                         kwargs:
                           type: object
                           description: 'Named arguments: any JSON for each.'
@@ -6885,21 +5965,20 @@ spec:
                           type: boolean
                           nullable: true
                         queue:
-                          description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                           type: string
                           minLength: 1
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           nullable: true
+                          description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                         priority:
-                          description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                           type: integer
                           minimum: 0
                           maximum: 9
                           format: int64
                           nullable: true
+                          description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                         countdown:
-                          description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -6907,6 +5986,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                         eta:
                           description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                           type: string
@@ -6925,18 +6005,15 @@ spec:
                               message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                           nullable: true
                         retry:
-                          description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                           type: object
                           properties:
                             maxRetries:
-                              description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                               type: integer
                               minimum: 0
                               maximum: 1000
                               format: int64
                               nullable: true
                             backoff:
-                              description: The wait before the first retry, doubled for each further one; 1s when absent.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6945,7 +6022,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             maxBackoff:
-                              description: The longest wait between two attempts; 10m when absent.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6954,11 +6030,9 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             jitter:
-                              description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                               type: boolean
                               nullable: true
                             for:
-                              description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                               minItems: 1
                               maxItems: 64
                               type: array
@@ -6968,27 +6042,24 @@ spec:
                                 pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                               nullable: true
                             when:
-                              description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             escalateTo:
-                              description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             onLost:
-                              description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                               type: string
                               enum:
                                 - Retry
                                 - Fail
                           nullable: true
+                          description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                         timeLimit:
-                          description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -6996,8 +6067,8 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                         softTimeLimit:
-                          description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -7005,6 +6076,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                         waitLimit:
                           description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                           type: string
@@ -7015,7 +6087,6 @@ spec:
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
                         link:
-                          description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                           maxItems: 64
                           type: array
                           items:
@@ -7026,88 +6097,73 @@ spec:
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
-                                description: As in spec.link[].
                               args:
                                 maxItems: 1000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: As in spec.link[].
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: As in spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: As in spec.link[].
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: As in spec.link[].
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: As in spec.link[].
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: As in spec.link[].
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: As in spec.link[].
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: As in spec.link[].
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: As in spec.link[].
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -7117,41 +6173,35 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: As in spec.link[].
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -7160,8 +6210,8 @@ spec:
                             required:
                               - task
                           nullable: true
+                          description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                         linkError:
-                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                           maxItems: 64
                           type: array
                           items:
@@ -7172,88 +6222,73 @@ spec:
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
-                                description: As in spec.link[].
                               args:
                                 maxItems: 1000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: As in spec.link[].
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: As in spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: As in spec.link[].
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: As in spec.link[].
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: As in spec.link[].
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: As in spec.link[].
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: As in spec.link[].
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: As in spec.link[].
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: As in spec.link[].
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -7263,41 +6298,35 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: As in spec.link[].
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -7306,34 +6335,30 @@ spec:
                             required:
                               - task
                           nullable: true
+                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                         chain:
-                          description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                           maxItems: 10000
                           type: array
                           items:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -7343,46 +6368,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -7390,66 +6407,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -7457,21 +6461,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                             oneOf:
                               - required:
                                   - task
@@ -7484,34 +6483,30 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                          description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                         group:
-                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                           maxItems: 250000
                           type: array
                           items:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -7521,46 +6516,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -7568,66 +6555,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -7635,21 +6609,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                             oneOf:
                               - required:
                                   - task
@@ -7662,8 +6631,8 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                         chord:
-                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                           type: object
                           properties:
                             header:
@@ -7673,26 +6642,22 @@ spec:
                                 type: object
                                 properties:
                                   name:
-                                    description: A name, unique in the workflow.
                                     type: string
                                     minLength: 1
                                     maxLength: 63
                                     pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   onFailure:
-                                    description: Continue.
                                     type: string
                                     enum:
                                       - Fail
                                       - Continue
                                   task:
-                                    description: A single task.
                                     type: string
                                     minLength: 1
                                     maxLength: 255
@@ -7702,46 +6667,38 @@ spec:
                                     type: array
                                     items:
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Positional arguments.
                                     nullable: true
                                   kwargs:
                                     type: object
-                                    description: Named arguments.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   immutable:
-                                    description: When true the task gets only its own arguments, not the result of the step before.
                                     type: boolean
                                     nullable: true
                                   queue:
-                                    description: TaskQueue of this namespace to send the task to.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   priority:
-                                    description: 9 is the most urgent, 0 the least, on every broker.
                                     type: integer
                                     minimum: 0
                                     maximum: 9
                                     format: int64
                                     nullable: true
                                   countdown:
-                                    description: Run the task so long after it became due, 90s say.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   eta:
-                                    description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                     type: string
                                     maxLength: 64
                                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                     nullable: true
                                   expires:
-                                    description: The task fails with Expired if no worker began it by then.
                                     type: string
                                     minLength: 2
                                     maxLength: 64
@@ -7749,66 +6706,53 @@ spec:
                                     nullable: true
                                   retry:
                                     type: object
-                                    description: Run the task again when it failed.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   timeLimit:
-                                    description: The longest an attempt may run.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   softTimeLimit:
-                                    description: When an attempt is told to come to an end by itself.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   waitLimit:
-                                    description: The longest an attempt may wait for a worker once it is due.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   link:
-                                    description: Tasks that are called with the result when this succeeded, as Celery link.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   linkError:
-                                    description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   chain:
-                                    description: Elements that run one after the other, each given the result of the one before.
                                     maxItems: 10000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   group:
-                                    description: Elements that run side by side, each given the same input.
                                     maxItems: 250000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   chord:
-                                    description: A group with something to do afterwards.
                                     type: object
                                     properties:
                                       header:
@@ -7816,21 +6760,16 @@ spec:
                                         type: array
                                         items:
                                           type: object
-                                          description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                           x-kubernetes-preserve-unknown-fields: true
-                                        description: Elements that run side by side, as in a group.
                                       body:
                                         type: object
-                                        description: The element that runs once every element of the header succeeded.
                                         x-kubernetes-preserve-unknown-fields: true
                                     required:
                                       - header
                                       - body
                                   map:
                                     type: object
-                                    description: One task, or one element, run for every item of a list.
                                     x-kubernetes-preserve-unknown-fields: true
-                                description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                                 oneOf:
                                   - required:
                                       - task
@@ -7842,31 +6781,26 @@ spec:
                                       - chord
                                   - required:
                                       - map
-                              description: Elements that run side by side, as in a group.
                             body:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -7876,46 +6810,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -7923,66 +6849,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -7990,21 +6903,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                               oneOf:
                                 - required:
                                     - task
@@ -8020,6 +6928,7 @@ spec:
                             - header
                             - body
                           nullable: true
+                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                       description: 'Instead of task: an element, a chain say, that is run for every item, with the item as its input.'
                       x-kubernetes-validations:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) == 1'
@@ -8053,8 +6962,8 @@ spec:
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -8065,21 +6974,20 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -8087,6 +6995,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -8105,18 +7014,15 @@ spec:
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -8125,7 +7031,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -8134,11 +7039,9 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -8148,27 +7051,24 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -8176,8 +7076,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -8185,6 +7085,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -8248,7 +7149,7 @@ spec:
                   description: Whether status shows a small final result, what tasks report while they run, and the messages of their errors; of an error only its type when false. True when absent.
                   type: boolean
                   nullable: true
-              description: 'What to run, and how: exactly one of task, chain, group, chord and map, with fields for the whole run. Only suspend, cancel, retryFailed, deadline and ttlAfterFinished can be changed once the Workflow exists.'
+              description: 'The work to run: exactly one of task, chain, group, chord and map, and the fields for the whole run. Only suspend, cancel, retryFailed, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.'
               x-kubernetes-validations:
                 - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                   message: give exactly one of task, chain, group, chord, map

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
-import { resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
-import { buildCustomResourceDefinition } from '#core/resources/crd/custom-resource-definition.ts';
+import { resourceKinds, resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
+import { buildCustomResourceDefinition, buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import { findStructuralViolations } from '#core/resources/crd/structural-violations.ts';
 import { buildFrozenSpecExpression } from '#core/resources/frozen-spec.ts';
 import { buildKeptArgumentsExpression, buildSameFileExpression } from '#core/resources/lost-nulls.ts';
@@ -16,7 +16,7 @@ const header = '# Made by npm run generate from core/resources; do not edit.\n';
 /** Every generated file: its path in the repository and its text. Throws for a schema that a CRD may not have. */
 export function buildGeneratedFiles(): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
-  for (const kind of Object.keys(resourceNames) as ResourceKind[]) {
+  for (const kind of resourceKinds) {
     const { plural } = resourceNames[kind];
     files.set(`crds/${plural}.yaml`, header + withMetadata(crdYaml(kind), helmMetadata));
     files.set(`charts/arpeggio/templates/crds/${plural}.yaml`, buildChartCopy(crdYaml(kind)));
@@ -30,10 +30,9 @@ export function buildGeneratedFiles(): ReadonlyMap<string, string> {
 }
 
 function crdYaml(kind: ResourceKind): string {
-  const definition = buildCustomResourceDefinition(kind);
-  const violations = findStructuralViolations(definition.spec.versions[0].schema.openAPIV3Schema, kind);
+  const violations = findStructuralViolations(buildObjectSchema(kind), kind);
   if (violations.length > 0) throw new Error(`no API server takes this schema: ${violations.join('; ')}`);
-  return dump(definition, { noRefs: true, lineWidth: -1 });
+  return dump(buildCustomResourceDefinition(kind), { noRefs: true, lineWidth: -1 });
 }
 
 /** The CRD as a template of the chart: installed and upgraded with the chart, and kept when the chart is removed. */

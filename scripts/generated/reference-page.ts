@@ -1,6 +1,6 @@
-import { resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
+import { resourceKinds, resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
 import { connectionKeys, connectionSecretType } from '#core/connection/connection.ts';
-import { buildCustomResourceDefinition } from '#core/resources/crd/custom-resource-definition.ts';
+import { buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { isShapeRule } from '#core/resources/crd/worded-schema.ts';
 import {
@@ -33,7 +33,6 @@ export const reasonTables = {
 
 /** The reference page: every field of every resource, with the descriptions that `kubectl explain` shows as well. */
 export function buildReferencePage(): string {
-  const kinds = Object.keys(resourceNames) as ResourceKind[];
   const reasons = Object.entries(reasonTables).map(
     ([title, table]) =>
       `### ${title}\n\n${buildTable(
@@ -46,7 +45,7 @@ export function buildReferencePage(): string {
       '<!-- Made by npm run generate from core/resources; do not edit. -->',
       '# Reference',
       'Every field of the three resources, the connection Secret, and every reason a condition may have. `kubectl explain workflow.spec` shows the same. An element in another has the fields of spec itself, and `name`, `when` and `onFailure` ([workflows.md](workflows.md)); a task in `link`, `linkError` and `finally` has those from `task` to `waitLimit`.',
-      ...kinds.flatMap(buildKindSections),
+      ...resourceKinds.flatMap(buildKindSections),
       buildConnectionSection(),
       '## Reasons',
       ...reasons,
@@ -59,7 +58,7 @@ export function buildReferencePage(): string {
 
 function buildKindSections(kind: ResourceKind): string[] {
   const { plural, shortName } = resourceNames[kind];
-  const schema = buildCustomResourceDefinition(kind).spec.versions[0].schema.openAPIV3Schema;
+  const schema = buildObjectSchema(kind);
   const { spec = {}, status = {} } = schema.properties ?? {};
   return [
     `## ${kind}`,

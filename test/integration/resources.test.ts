@@ -36,6 +36,18 @@ describe('the CRDs', () => {
     );
   });
 
+  test('leave room in the annotation where client-side apply keeps a copy of them', async () => {
+    const { items } = JSON.parse(await kubectl(['get', 'crd', '-o', 'json'])) as {
+      items: { metadata: { annotations: Record<string, string> } }[];
+    };
+    expect(items).toHaveLength(3);
+    for (const { metadata } of items) {
+      const copy = metadata.annotations['kubectl.kubernetes.io/last-applied-configuration'];
+      expect(copy).toContain('openAPIV3Schema');
+      expect(Buffer.byteLength(copy!)).toBeLessThan(200_000);
+    }
+  });
+
   test('have structural schemas only', async () => {
     const types = await kubectl(['get', 'crd', '-o', 'jsonpath={.items[*].status.conditions[*].type}']);
     expect(new Set(types.split(' '))).toEqual(new Set(['NamesAccepted', 'Established']));

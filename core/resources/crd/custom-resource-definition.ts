@@ -2,8 +2,9 @@ import { apiGroup, apiVersionName, resourceNames, type ResourceKind } from '../a
 import { taskQueueSpecSchema, taskQueueStatusSchema } from '../task-queue.ts';
 import { workerPoolNameRule, workerPoolSpecSchema, workerPoolStatusSchema } from '../worker-pool.ts';
 import { workflowStatusSchema } from '../workflow-status.ts';
+import { describedOnce } from './described-once.ts';
 import { withNullableKeys } from './nullable-keys.ts';
-import { toOpenApiSchema, type OpenApiSchema, type ValidationRule } from './open-api-schema.ts';
+import { mapProperties, toOpenApiSchema, type OpenApiSchema, type ValidationRule } from './open-api-schema.ts';
 import { printerColumns, type PrinterColumn } from './printer-columns.ts';
 import { wordedSchema } from './worded-schema.ts';
 import { buildWorkflowSpecSchema } from './workflow-schema.ts';
@@ -38,6 +39,8 @@ interface Part {
   readonly rules?: readonly ValidationRule[];
   readonly scale?: Readonly<Record<string, string>>;
   readonly selectableFields?: readonly string[];
+  /** Whether the spec contains the same fields many times. The CRD then describes each of them in full only once. */
+  readonly repeatsFields?: true;
 }
 
 const parts: Readonly<Record<ResourceKind, Part>> = {
@@ -64,6 +67,7 @@ const parts: Readonly<Record<ResourceKind, Part>> = {
     spec: buildWorkflowSpecSchema,
     status: () => toOpenApiSchema(workflowStatusSchema),
     selectableFields: ['.status.state'],
+    repeatsFields: true,
   },
 };
 
@@ -92,11 +96,19 @@ function buildVersion(kind: ResourceKind): CustomResourceVersion {
     additionalPrinterColumns: printerColumns[kind],
     ...(selectableFields === undefined ? {} : { selectableFields: selectableFields.map((jsonPath) => ({ jsonPath })) }),
     subresources: { status: {}, ...(scale === undefined ? {} : { scale }) },
-    schema: { openAPIV3Schema: buildObjectSchema(kind) },
+    schema: { openAPIV3Schema: buildServedSchema(kind) },
   };
 }
 
-function buildObjectSchema(kind: ResourceKind): OpenApiSchema {
+function buildServedSchema(kind: ResourceKind): OpenApiSchema {
+  const schema = buildObjectSchema(kind);
+  if (parts[kind].repeatsFields === undefined) return schema;
+  const path = `${resourceNames[kind].singular}.spec`;
+  return mapProperties(schema, (field, key) => (key === 'spec' ? describedOnce(field, path) : field));
+}
+
+/** The schema of one kind with every description in full. */
+export function buildObjectSchema(kind: ResourceKind): OpenApiSchema {
   const { description, spec, status, rules, scale } = parts[kind];
   return {
     type: 'object',

@@ -67,3 +67,13 @@ function adaptInteger(schema: OpenApiSchema): void {
   if (schema['maximum'] === Number.MAX_SAFE_INTEGER) delete schema['maximum'];
   schema.format ??= 'int64';
 }
+
+/** The schema with each of its properties changed. */
+export function mapProperties(
+  schema: OpenApiSchema,
+  change: (field: OpenApiSchema, key: string) => OpenApiSchema,
+): OpenApiSchema {
+  if (schema.properties === undefined) return schema;
+  const properties = Object.entries(schema.properties).map(([key, field]) => [key, change(field, key)] as const);
+  return { ...schema, properties: Object.fromEntries(properties) };
+}

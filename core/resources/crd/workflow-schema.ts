@@ -3,16 +3,14 @@ import { elementRules, exactlyOneRule, mapRules } from '../element-rules.ts';
 import { runRules } from '../run-rules.ts';
 import { runSchema } from '../workflow.ts';
 import { wordedSchema, wordedText } from './worded-schema.ts';
-import { toOpenApiSchema, type OpenApiSchema } from './open-api-schema.ts';
+import { mapProperties, toOpenApiSchema, type OpenApiSchema } from './open-api-schema.ts';
 
 /** Levels of elements below spec that the API server checks. Only the operator checks deeper ones. */
 const unrolledLevels = 2;
 
 const kinds = `${elementKinds.slice(0, -1).join(', ')} and ${elementKinds.at(-1) ?? ''}`;
-const specDescription = `What to run, and how: exactly one of ${kinds}, with fields for the whole run. Only suspend, cancel, retryFailed, deadline and ttlAfterFinished can be changed once the Workflow exists.`;
-const elementDescription = `An element: exactly one of ${kinds}. Elements nest.`;
-const deepDescription =
-  'An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.';
+const specDescription = `The work to run: exactly one of ${kinds}, and the fields for the whole run. Only suspend, cancel, retryFailed, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.`;
+const elementDescription = `An element: exactly one of ${kinds}. Elements can be nested.`;
 
 /**
  * Builds the schema of a Workflow's spec: the fields of the run and of an element. Elements are unrolled, because CRDs
@@ -95,8 +93,9 @@ function finishMap(map: OpenApiSchema, place: Place): OpenApiSchema {
 
 function unrollReference({ description }: OpenApiSchema, element: OpenApiSchema, place: Place): OpenApiSchema {
   const { levels } = place;
-  if (levels === 0) return open(description ?? deepDescription);
-  const inner = unroll(shorten(element, levels), element, { levels: levels - 1, rules: false, words: place.rules });
+  if (levels === 0) return open(description ?? elementDescription);
+  const fields = levels === 1 ? openInside(element) : element;
+  const inner = unroll(fields, element, { levels: levels - 1, rules: false, words: place.rules });
   return { ...inner, description: description ?? elementDescription, ...checkOf(elementKinds, place) };
 }
 
@@ -106,46 +105,16 @@ function checkOf(kinds: readonly string[], { rules }: Place): OpenApiSchema {
     : { oneOf: kinds.map((kind) => ({ required: [kind] })) };
 }
 
-/**
- * Shortens the element for the levels below spec: it only recalls what is described in full at spec, and leaves parts
- * of the last level to the operator. A CRD must stay below 256 KiB, and contains this schema many times.
- */
-function shorten(element: OpenApiSchema, levels: number): OpenApiSchema {
+/** Leaves the inside of `retry`, `map` and handlers on the last level to the operator, to keep the CRD small. */
+function openInside(element: OpenApiSchema): OpenApiSchema {
   return mapProperties(element, (field, key) => {
-    if (levels === 1) return shortenLast(key, field);
-    if (isHandlers(key)) return { ...field, items: mapProperties(field.items ?? {}, referToRoot) };
-    return key === 'map' ? mapProperties(field, shortenWords) : field;
+    if (key === 'retry' || key === 'map') return open(field.description ?? '');
+    return isHandlers(key) ? { ...field, items: open('A task.') } : field;
   });
-}
-
-function shortenLast(key: string, field: OpenApiSchema): OpenApiSchema {
-  const short = shortenWords(field);
-  if (key === 'retry' || key === 'map') return open(short.description ?? '');
-  return isHandlers(key) ? { ...short, items: open('A task, written like spec.link[].') } : short;
-}
-
-/** Keeps only the first clause of every description. */
-function shortenWords(field: OpenApiSchema): OpenApiSchema {
-  const description = `${(field.description ?? '').split(/[.:;](?: |$)/)[0] ?? ''}.`;
-  return mapProperties({ ...field, description }, shortenWords);
-}
-
-/** Replaces descriptions by a reference to spec.link[], which has them in full. */
-function referToRoot(field: OpenApiSchema): OpenApiSchema {
-  return mapProperties({ ...field, description: 'As in spec.link[].' }, referToRoot);
 }
 
 function isHandlers(key: string): boolean {
   return key === 'link' || key === 'linkError';
-}
-
-function mapProperties(
-  schema: OpenApiSchema,
-  change: (field: OpenApiSchema, key: string) => OpenApiSchema,
-): OpenApiSchema {
-  if (schema.properties === undefined) return schema;
-  const properties = Object.entries(schema.properties).map(([key, field]) => [key, change(field, key)] as const);
-  return { ...schema, properties: Object.fromEntries(properties) };
 }
 
 function open(description: string): OpenApiSchema {

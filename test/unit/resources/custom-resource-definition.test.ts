@@ -1,11 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
-import { buildCustomResourceDefinition } from '#core/resources/crd/custom-resource-definition.ts';
+import { resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
+import { buildCustomResourceDefinition, buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { findStructuralViolations } from '#core/resources/crd/structural-violations.ts';
 import * as reasons from '#core/resources/reasons.ts';
-
-const kinds = Object.keys(resourceNames) as ResourceKind[];
 
 function schemaOf(kind: ResourceKind): OpenApiSchema {
   return buildCustomResourceDefinition(kind).spec.versions[0].schema.openAPIV3Schema;
@@ -17,6 +15,15 @@ function schemaAt(kind: ResourceKind, path: string): OpenApiSchema {
     const property = schema.properties?.[word.replace('[]', '')];
     return (word.endsWith('[]') ? property?.items : property) ?? {};
   }, schemaOf(kind));
+}
+
+/** The description of every field, by its path as `kubectl explain` takes it. */
+function descriptionsOf(schema: OpenApiSchema, path: string): ReadonlyMap<string, string | undefined> {
+  const fields = Object.entries((schema.items ?? schema).properties ?? {});
+  return new Map([
+    [path, schema.description],
+    ...fields.flatMap(([name, field]) => [...descriptionsOf(field, `${path}.${name}`)]),
+  ]);
 }
 
 function fieldNames(schema: OpenApiSchema | undefined): string[] {
@@ -63,13 +70,34 @@ describe('the structural checker', () => {
   });
 });
 
-describe.each(kinds)('the CRD of %s', (kind) => {
+describe.each(resourceKinds)('the CRD of %s', (kind) => {
   test('is structural, described and bounded throughout', () => {
-    expect(findStructuralViolations(schemaOf(kind), kind)).toEqual([]);
+    expect(findStructuralViolations(buildObjectSchema(kind), kind)).toEqual([]);
   });
 
-  test('fits into the annotation of plain kubectl apply', () => {
-    expect(JSON.stringify(buildCustomResourceDefinition(kind)).length).toBeLessThan(256 * 1024);
+  test('fits into the annotation of plain kubectl apply, with room for new fields', () => {
+    // kubectl writes each of these characters as an escape of six bytes. The API server allows 262,144 bytes.
+    const annotation = JSON.stringify(buildCustomResourceDefinition(kind)).replaceAll(/[<>&]/g, '\\u0000');
+    expect(Buffer.byteLength(annotation)).toBeLessThan(200_000);
+  });
+
+  test('differs from the fully described schema in nothing but descriptions', () => {
+    const checksOf = (schema: OpenApiSchema): string =>
+      JSON.stringify(schema, (key, value: unknown) => (key === 'description' ? undefined : value));
+    expect(checksOf(schemaOf(kind))).toBe(checksOf(buildObjectSchema(kind)));
+  });
+
+  test('describes every field in full, or points to a path of kubectl explain that does', () => {
+    const served = descriptionsOf(schemaOf(kind), kind.toLowerCase());
+    const explain = (path: string): string | undefined => {
+      // The nearest description at or above the field says where to look.
+      let above = path;
+      while (served.has(above) && served.get(above) === undefined) above = above.replace(/\.\w+$/, '');
+      const [, target] = /See kubectl explain (\S+)\.$/.exec(served.get(above) ?? '') ?? [];
+      return target === undefined ? served.get(path) : explain(target + path.slice(above.length));
+    };
+    const full = descriptionsOf(buildObjectSchema(kind), kind.toLowerCase());
+    expect(new Map([...full.keys()].map((path) => [path, explain(path)]))).toEqual(full);
   });
 
   test('has conditions as a map by type', () => {
@@ -148,16 +176,13 @@ describe('the Workflow CRD', () => {
   });
 });
 
-test.each(['Workflow', 'TaskQueue', 'WorkerPool'] as const)(
-  'no field of a %s is what YAML 1.1 takes for true or false',
-  (kind) => {
-    const names = [...JSON.stringify(buildCustomResourceDefinition(kind)).matchAll(/"([^"]+)":\{/g)].map(
-      ([, name]) => name,
-    );
-    expect(names.length).toBeGreaterThan(20);
-    expect(names.filter((name) => /^(y|n|yes|no|on|off|true|false)$/i.test(name ?? ''))).toEqual([]);
-  },
-);
+test.each(resourceKinds)('no field of a %s is what YAML 1.1 takes for true or false', (kind) => {
+  const names = [...JSON.stringify(buildCustomResourceDefinition(kind)).matchAll(/"([^"]+)":\{/g)].map(
+    ([, name]) => name,
+  );
+  expect(names.length).toBeGreaterThan(20);
+  expect(names.filter((name) => /^(y|n|yes|no|on|off|true|false)$/i.test(name ?? ''))).toEqual([]);
+});
 
 test('every reason is a word that a condition takes, with a sentence', () => {
   const tables = Object.values(reasons) as Readonly<Record<string, string>>[];

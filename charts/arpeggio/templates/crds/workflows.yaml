@@ -264,8 +264,8 @@ spec:
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -276,21 +276,20 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -298,6 +297,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -316,18 +316,15 @@ spec:
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -336,7 +333,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -345,11 +341,9 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -359,27 +353,24 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -387,8 +378,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -396,6 +387,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -428,8 +420,8 @@ spec:
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -440,21 +432,20 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -462,6 +453,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -480,18 +472,15 @@ spec:
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -500,7 +489,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -509,11 +497,9 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -523,27 +509,24 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -551,8 +534,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -560,6 +543,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -601,7 +585,6 @@ spec:
                           - Fail
                           - Continue
                       task:
-                        description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                         type: string
                         minLength: 1
                         maxLength: 255
@@ -609,13 +592,14 @@ spec:
                           - rule: self.matches(r"^[^\s*?[\]]+$")
                             message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                         nullable: true
+                        description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                       args:
                         maxItems: 1000
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -626,21 +610,20 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -648,6 +631,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -666,18 +650,15 @@ spec:
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -686,7 +667,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -695,11 +675,9 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -709,27 +687,24 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -737,8 +712,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -746,6 +721,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -756,7 +732,6 @@ spec:
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
                       link:
-                        description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                         maxItems: 64
                         type: array
                         items:
@@ -767,88 +742,73 @@ spec:
                               minLength: 1
                               maxLength: 255
                               pattern: ^[^\s*?[\]]+$
-                              description: As in spec.link[].
                             args:
                               maxItems: 1000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: As in spec.link[].
                               nullable: true
                             kwargs:
                               type: object
-                              description: As in spec.link[].
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: As in spec.link[].
                               type: boolean
                               nullable: true
                             queue:
-                              description: As in spec.link[].
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: As in spec.link[].
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: As in spec.link[].
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 64
                               pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                               nullable: true
                             retry:
-                              description: As in spec.link[].
                               type: object
                               properties:
                                 maxRetries:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 maxBackoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 jitter:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: As in spec.link[].
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -858,41 +818,35 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: As in spec.link[].
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -901,8 +855,8 @@ spec:
                           required:
                             - task
                         nullable: true
+                        description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
-                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                         maxItems: 64
                         type: array
                         items:
@@ -913,88 +867,73 @@ spec:
                               minLength: 1
                               maxLength: 255
                               pattern: ^[^\s*?[\]]+$
-                              description: As in spec.link[].
                             args:
                               maxItems: 1000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: As in spec.link[].
                               nullable: true
                             kwargs:
                               type: object
-                              description: As in spec.link[].
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: As in spec.link[].
                               type: boolean
                               nullable: true
                             queue:
-                              description: As in spec.link[].
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: As in spec.link[].
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: As in spec.link[].
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 64
                               pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                               nullable: true
                             retry:
-                              description: As in spec.link[].
                               type: object
                               properties:
                                 maxRetries:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 maxBackoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 jitter:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: As in spec.link[].
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -1004,41 +943,35 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: As in spec.link[].
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -1047,34 +980,30 @@ spec:
                           required:
                             - task
                         nullable: true
+                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       chain:
-                        description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                         maxItems: 10000
                         type: array
                         items:
                           type: object
                           properties:
                             name:
-                              description: A name, unique in the workflow.
                               type: string
                               minLength: 1
                               maxLength: 63
                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                               nullable: true
                             when:
-                              description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             onFailure:
-                              description: Continue.
                               type: string
                               enum:
                                 - Fail
                                 - Continue
                             task:
-                              description: A single task.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -1084,46 +1013,38 @@ spec:
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: Positional arguments.
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: When true the task gets only its own arguments, not the result of the step before.
                               type: boolean
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -1131,66 +1052,53 @@ spec:
                               nullable: true
                             retry:
                               type: object
-                              description: Run the task again when it failed.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             link:
-                              description: Tasks that are called with the result when this succeeded, as Celery link.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             linkError:
-                              description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             chain:
-                              description: Elements that run one after the other, each given the result of the one before.
                               maxItems: 10000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             group:
-                              description: Elements that run side by side, each given the same input.
                               maxItems: 250000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             chord:
-                              description: A group with something to do afterwards.
                               type: object
                               properties:
                                 header:
@@ -1198,21 +1106,16 @@ spec:
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Elements that run side by side, as in a group.
                                 body:
                                   type: object
-                                  description: The element that runs once every element of the header succeeded.
                                   x-kubernetes-preserve-unknown-fields: true
                               required:
                                 - header
                                 - body
                             map:
                               type: object
-                              description: One task, or one element, run for every item of a list.
                               x-kubernetes-preserve-unknown-fields: true
-                          description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                           oneOf:
                             - required:
                                 - task
@@ -1225,34 +1128,30 @@ spec:
                             - required:
                                 - map
                         nullable: true
+                        description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                       group:
-                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                         maxItems: 250000
                         type: array
                         items:
                           type: object
                           properties:
                             name:
-                              description: A name, unique in the workflow.
                               type: string
                               minLength: 1
                               maxLength: 63
                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                               nullable: true
                             when:
-                              description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             onFailure:
-                              description: Continue.
                               type: string
                               enum:
                                 - Fail
                                 - Continue
                             task:
-                              description: A single task.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -1262,46 +1161,38 @@ spec:
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: Positional arguments.
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: When true the task gets only its own arguments, not the result of the step before.
                               type: boolean
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -1309,66 +1200,53 @@ spec:
                               nullable: true
                             retry:
                               type: object
-                              description: Run the task again when it failed.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             link:
-                              description: Tasks that are called with the result when this succeeded, as Celery link.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             linkError:
-                              description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             chain:
-                              description: Elements that run one after the other, each given the result of the one before.
                               maxItems: 10000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             group:
-                              description: Elements that run side by side, each given the same input.
                               maxItems: 250000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             chord:
-                              description: A group with something to do afterwards.
                               type: object
                               properties:
                                 header:
@@ -1376,21 +1254,16 @@ spec:
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Elements that run side by side, as in a group.
                                 body:
                                   type: object
-                                  description: The element that runs once every element of the header succeeded.
                                   x-kubernetes-preserve-unknown-fields: true
                               required:
                                 - header
                                 - body
                             map:
                               type: object
-                              description: One task, or one element, run for every item of a list.
                               x-kubernetes-preserve-unknown-fields: true
-                          description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                           oneOf:
                             - required:
                                 - task
@@ -1403,8 +1276,8 @@ spec:
                             - required:
                                 - map
                         nullable: true
+                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                       chord:
-                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                         type: object
                         properties:
                           header:
@@ -1414,26 +1287,22 @@ spec:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -1443,46 +1312,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -1490,66 +1351,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -1557,21 +1405,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                               oneOf:
                                 - required:
                                     - task
@@ -1583,31 +1426,26 @@ spec:
                                     - chord
                                 - required:
                                     - map
-                            description: Elements that run side by side, as in a group.
                           body:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -1617,46 +1455,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -1664,66 +1494,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -1731,21 +1548,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                             oneOf:
                               - required:
                                   - task
@@ -1761,12 +1573,11 @@ spec:
                           - header
                           - body
                         nullable: true
+                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                       map:
-                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.
                         type: object
                         properties:
                           task:
-                            description: The task to call for every item, with its own fields beside it.
                             type: string
                             minLength: 1
                             maxLength: 255
@@ -1775,7 +1586,6 @@ spec:
                                 message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                             nullable: true
                           args:
-                            description: Positional arguments after the item.
                             maxItems: 1000
                             type: array
                             items:
@@ -1783,25 +1593,21 @@ spec:
                             nullable: true
                           kwargs:
                             type: object
-                            description: Named arguments.
                             x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                           queue:
-                            description: TaskQueue of this namespace to send the task to.
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           priority:
-                            description: 9 is the most urgent, 0 the least, on every broker.
                             type: integer
                             minimum: 0
                             maximum: 9
                             format: int64
                             nullable: true
                           countdown:
-                            description: Run the task so long after it became due, 90s say.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -1810,7 +1616,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           eta:
-                            description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                             type: string
                             maxLength: 64
                             x-kubernetes-validations:
@@ -1818,7 +1623,6 @@ spec:
                                 message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                             nullable: true
                           expires:
-                            description: The task fails with Expired if no worker began it by then.
                             type: string
                             minLength: 2
                             maxLength: 64
@@ -1827,18 +1631,15 @@ spec:
                                 message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                             nullable: true
                           retry:
-                            description: Run the task again when it failed.
                             type: object
                             properties:
                               maxRetries:
-                                description: Attempts after the first one.
                                 type: integer
                                 minimum: 0
                                 maximum: 1000
                                 format: int64
                                 nullable: true
                               backoff:
-                                description: The wait before the first retry, doubled for each further one.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -1847,7 +1648,6 @@ spec:
                                     message: is no duration; write 90s, 10m or 1h30m
                                 nullable: true
                               maxBackoff:
-                                description: The longest wait between two attempts.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -1856,11 +1656,9 @@ spec:
                                     message: is no duration; write 90s, 10m or 1h30m
                                 nullable: true
                               jitter:
-                                description: Whether each wait is shortened at random, by half at most, so that many retries do not meet.
                                 type: boolean
                                 nullable: true
                               for:
-                                description: Exceptions to retry after, by the name of their class or one that it is derived from.
                                 minItems: 1
                                 maxItems: 64
                                 type: array
@@ -1870,27 +1668,23 @@ spec:
                                   pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               escalateTo:
-                                description: TaskQueue of this namespace for the retries.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               onLost:
-                                description: What to do when the task was lost with its worker.
                                 type: string
                                 enum:
                                   - Retry
                                   - Fail
                             nullable: true
                           timeLimit:
-                            description: The longest an attempt may run.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -1899,7 +1693,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           softTimeLimit:
-                            description: When an attempt is told to come to an end by itself.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -1908,7 +1701,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           waitLimit:
-                            description: The longest an attempt may wait for a worker once it is due.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -1917,21 +1709,17 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           over:
-                            description: The items, any JSON.
                             maxItems: 100000
                             type: array
                             items:
                               x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                           range:
-                            description: Integers as items.
                             x-kubernetes-preserve-unknown-fields: true
                           unpack:
-                            description: When true every item is a list, and its entries are the arguments.
                             type: boolean
                             nullable: true
                           chunk:
-                            description: Send so many items with one message, which one worker runs in turn.
                             type: integer
                             minimum: 1
                             maximum: 100000
@@ -1941,26 +1729,22 @@ spec:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -1970,46 +1754,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -2017,66 +1793,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -2084,17 +1847,13 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
-                            description: Instead of task.
                             oneOf:
                               - required:
                                   - task
@@ -2106,7 +1865,8 @@ spec:
                                   - chord
                             nullable: true
                         nullable: true
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
+                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
+                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
                     x-kubernetes-validations:
                       - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                         message: give exactly one of task, chain, group, chord, map
@@ -2126,30 +1886,30 @@ spec:
                         pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                         nullable: true
                       when:
-                        description: 'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.'
                         type: string
                         minLength: 1
                         maxLength: 2048
                         nullable: true
+                        description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
                       onFailure:
-                        description: 'Continue: when this failed, go on as if it had returned null. Fail when absent.'
                         type: string
                         enum:
                           - Fail
                           - Continue
+                        description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
                       task:
-                        description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                         type: string
                         minLength: 1
                         maxLength: 255
                         pattern: ^[^\s*?[\]]+$
+                        description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                       args:
                         maxItems: 1000
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -2160,26 +1920,26 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -2194,36 +1954,30 @@ spec:
                         pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -2233,39 +1987,37 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -2274,7 +2026,6 @@ spec:
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
                       link:
-                        description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                         maxItems: 64
                         type: array
                         items:
@@ -2285,88 +2036,73 @@ spec:
                               minLength: 1
                               maxLength: 255
                               pattern: ^[^\s*?[\]]+$
-                              description: As in spec.link[].
                             args:
                               maxItems: 1000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: As in spec.link[].
                               nullable: true
                             kwargs:
                               type: object
-                              description: As in spec.link[].
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: As in spec.link[].
                               type: boolean
                               nullable: true
                             queue:
-                              description: As in spec.link[].
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: As in spec.link[].
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: As in spec.link[].
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 64
                               pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                               nullable: true
                             retry:
-                              description: As in spec.link[].
                               type: object
                               properties:
                                 maxRetries:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 maxBackoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 jitter:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: As in spec.link[].
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -2376,41 +2112,35 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: As in spec.link[].
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -2419,8 +2149,8 @@ spec:
                           required:
                             - task
                         nullable: true
+                        description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
-                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                         maxItems: 64
                         type: array
                         items:
@@ -2431,88 +2161,73 @@ spec:
                               minLength: 1
                               maxLength: 255
                               pattern: ^[^\s*?[\]]+$
-                              description: As in spec.link[].
                             args:
                               maxItems: 1000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: As in spec.link[].
                               nullable: true
                             kwargs:
                               type: object
-                              description: As in spec.link[].
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: As in spec.link[].
                               type: boolean
                               nullable: true
                             queue:
-                              description: As in spec.link[].
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: As in spec.link[].
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: As in spec.link[].
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 64
                               pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                               nullable: true
                             retry:
-                              description: As in spec.link[].
                               type: object
                               properties:
                                 maxRetries:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 maxBackoff:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 jitter:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: As in spec.link[].
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -2522,41 +2237,35 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: As in spec.link[].
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: As in spec.link[].
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -2565,34 +2274,30 @@ spec:
                           required:
                             - task
                         nullable: true
+                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       chain:
-                        description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                         maxItems: 10000
                         type: array
                         items:
                           type: object
                           properties:
                             name:
-                              description: A name, unique in the workflow.
                               type: string
                               minLength: 1
                               maxLength: 63
                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                               nullable: true
                             when:
-                              description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             onFailure:
-                              description: Continue.
                               type: string
                               enum:
                                 - Fail
                                 - Continue
                             task:
-                              description: A single task.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -2602,46 +2307,38 @@ spec:
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: Positional arguments.
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: When true the task gets only its own arguments, not the result of the step before.
                               type: boolean
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -2649,66 +2346,53 @@ spec:
                               nullable: true
                             retry:
                               type: object
-                              description: Run the task again when it failed.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             link:
-                              description: Tasks that are called with the result when this succeeded, as Celery link.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             linkError:
-                              description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             chain:
-                              description: Elements that run one after the other, each given the result of the one before.
                               maxItems: 10000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             group:
-                              description: Elements that run side by side, each given the same input.
                               maxItems: 250000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             chord:
-                              description: A group with something to do afterwards.
                               type: object
                               properties:
                                 header:
@@ -2716,21 +2400,16 @@ spec:
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Elements that run side by side, as in a group.
                                 body:
                                   type: object
-                                  description: The element that runs once every element of the header succeeded.
                                   x-kubernetes-preserve-unknown-fields: true
                               required:
                                 - header
                                 - body
                             map:
                               type: object
-                              description: One task, or one element, run for every item of a list.
                               x-kubernetes-preserve-unknown-fields: true
-                          description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                           oneOf:
                             - required:
                                 - task
@@ -2742,34 +2421,30 @@ spec:
                                 - chord
                             - required:
                                 - map
+                        description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                       group:
-                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                         maxItems: 250000
                         type: array
                         items:
                           type: object
                           properties:
                             name:
-                              description: A name, unique in the workflow.
                               type: string
                               minLength: 1
                               maxLength: 63
                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                               nullable: true
                             when:
-                              description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             onFailure:
-                              description: Continue.
                               type: string
                               enum:
                                 - Fail
                                 - Continue
                             task:
-                              description: A single task.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -2779,46 +2454,38 @@ spec:
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
-                              description: Positional arguments.
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             immutable:
-                              description: When true the task gets only its own arguments, not the result of the step before.
                               type: boolean
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -2826,66 +2493,53 @@ spec:
                               nullable: true
                             retry:
                               type: object
-                              description: Run the task again when it failed.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
                               pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                               nullable: true
                             link:
-                              description: Tasks that are called with the result when this succeeded, as Celery link.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             linkError:
-                              description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                               maxItems: 64
                               type: array
                               items:
                                 type: object
-                                description: A task, written like spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             chain:
-                              description: Elements that run one after the other, each given the result of the one before.
                               maxItems: 10000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             group:
-                              description: Elements that run side by side, each given the same input.
                               maxItems: 250000
                               type: array
                               items:
                                 type: object
-                                description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                 x-kubernetes-preserve-unknown-fields: true
                             chord:
-                              description: A group with something to do afterwards.
                               type: object
                               properties:
                                 header:
@@ -2893,21 +2547,16 @@ spec:
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Elements that run side by side, as in a group.
                                 body:
                                   type: object
-                                  description: The element that runs once every element of the header succeeded.
                                   x-kubernetes-preserve-unknown-fields: true
                               required:
                                 - header
                                 - body
                             map:
                               type: object
-                              description: One task, or one element, run for every item of a list.
                               x-kubernetes-preserve-unknown-fields: true
-                          description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                           oneOf:
                             - required:
                                 - task
@@ -2919,8 +2568,8 @@ spec:
                                 - chord
                             - required:
                                 - map
+                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                       chord:
-                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                         type: object
                         properties:
                           header:
@@ -2930,26 +2579,22 @@ spec:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -2959,46 +2604,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -3006,66 +2643,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -3073,21 +2697,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                               oneOf:
                                 - required:
                                     - task
@@ -3099,31 +2718,26 @@ spec:
                                     - chord
                                 - required:
                                     - map
-                            description: Elements that run side by side, as in a group.
                           body:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -3133,46 +2747,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -3180,66 +2786,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -3247,21 +2840,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                             oneOf:
                               - required:
                                   - task
@@ -3276,19 +2864,17 @@ spec:
                         required:
                           - header
                           - body
+                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                       map:
-                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.
                         type: object
                         properties:
                           task:
-                            description: The task to call for every item, with its own fields beside it.
                             type: string
                             minLength: 1
                             maxLength: 255
                             pattern: ^[^\s*?[\]]+$
                             nullable: true
                           args:
-                            description: Positional arguments after the item.
                             maxItems: 1000
                             type: array
                             items:
@@ -3296,74 +2882,62 @@ spec:
                             nullable: true
                           kwargs:
                             type: object
-                            description: Named arguments.
                             x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                           queue:
-                            description: TaskQueue of this namespace to send the task to.
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           priority:
-                            description: 9 is the most urgent, 0 the least, on every broker.
                             type: integer
                             minimum: 0
                             maximum: 9
                             format: int64
                             nullable: true
                           countdown:
-                            description: Run the task so long after it became due, 90s say.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           eta:
-                            description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                             type: string
                             maxLength: 64
                             pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                             nullable: true
                           expires:
-                            description: The task fails with Expired if no worker began it by then.
                             type: string
                             minLength: 2
                             maxLength: 64
                             pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                             nullable: true
                           retry:
-                            description: Run the task again when it failed.
                             type: object
                             properties:
                               maxRetries:
-                                description: Attempts after the first one.
                                 type: integer
                                 minimum: 0
                                 maximum: 1000
                                 format: int64
                                 nullable: true
                               backoff:
-                                description: The wait before the first retry, doubled for each further one.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               maxBackoff:
-                                description: The longest wait between two attempts.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               jitter:
-                                description: Whether each wait is shortened at random, by half at most, so that many retries do not meet.
                                 type: boolean
                                 nullable: true
                               for:
-                                description: Exceptions to retry after, by the name of their class or one that it is derived from.
                                 minItems: 1
                                 maxItems: 64
                                 type: array
@@ -3373,62 +2947,52 @@ spec:
                                   pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               escalateTo:
-                                description: TaskQueue of this namespace for the retries.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               onLost:
-                                description: What to do when the task was lost with its worker.
                                 type: string
                                 enum:
                                   - Retry
                                   - Fail
                             nullable: true
                           timeLimit:
-                            description: The longest an attempt may run.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           softTimeLimit:
-                            description: When an attempt is told to come to an end by itself.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           waitLimit:
-                            description: The longest an attempt may wait for a worker once it is due.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           over:
-                            description: The items, any JSON.
                             maxItems: 100000
                             type: array
                             items:
                               x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                           range:
-                            description: Integers as items.
                             x-kubernetes-preserve-unknown-fields: true
                           unpack:
-                            description: When true every item is a list, and its entries are the arguments.
                             type: boolean
                             nullable: true
                           chunk:
-                            description: Send so many items with one message, which one worker runs in turn.
                             type: integer
                             minimum: 1
                             maximum: 100000
@@ -3438,26 +3002,22 @@ spec:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -3467,46 +3027,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -3514,66 +3066,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -3581,17 +3120,13 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
-                            description: Instead of task.
                             oneOf:
                               - required:
                                   - task
@@ -3602,7 +3137,8 @@ spec:
                               - required:
                                   - chord
                             nullable: true
-                    description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
+                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
+                    description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
                     oneOf:
                       - required:
                           - task
@@ -3633,30 +3169,30 @@ spec:
                             pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
+                            description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
                           onFailure:
-                            description: 'Continue: when this failed, go on as if it had returned null. Fail when absent.'
                             type: string
                             enum:
                               - Fail
                               - Continue
+                            description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
                           task:
-                            description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                             type: string
                             minLength: 1
                             maxLength: 255
                             pattern: ^[^\s*?[\]]+$
+                            description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                           args:
                             maxItems: 1000
                             type: array
                             items:
                               x-kubernetes-preserve-unknown-fields: true
-                            description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                             nullable: true
+                            description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                           kwargs:
                             type: object
                             description: 'Named arguments: any JSON for each.'
@@ -3667,26 +3203,26 @@ spec:
                             type: boolean
                             nullable: true
                           queue:
-                            description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
+                            description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                           priority:
-                            description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                             type: integer
                             minimum: 0
                             maximum: 9
                             format: int64
                             nullable: true
+                            description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                           countdown:
-                            description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
+                            description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                           eta:
                             description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                             type: string
@@ -3701,36 +3237,30 @@ spec:
                             pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                             nullable: true
                           retry:
-                            description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                             type: object
                             properties:
                               maxRetries:
-                                description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                                 type: integer
                                 minimum: 0
                                 maximum: 1000
                                 format: int64
                                 nullable: true
                               backoff:
-                                description: The wait before the first retry, doubled for each further one; 1s when absent.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               maxBackoff:
-                                description: The longest wait between two attempts; 10m when absent.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               jitter:
-                                description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                                 type: boolean
                                 nullable: true
                               for:
-                                description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                                 minItems: 1
                                 maxItems: 64
                                 type: array
@@ -3740,39 +3270,37 @@ spec:
                                   pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                 nullable: true
                               when:
-                                description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               escalateTo:
-                                description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               onLost:
-                                description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                                 type: string
                                 enum:
                                   - Retry
                                   - Fail
                             nullable: true
+                            description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                           timeLimit:
-                            description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
+                            description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                           softTimeLimit:
-                            description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
+                            description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                           waitLimit:
                             description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                             type: string
@@ -3781,7 +3309,6 @@ spec:
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
                           link:
-                            description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                             maxItems: 64
                             type: array
                             items:
@@ -3792,88 +3319,73 @@ spec:
                                   minLength: 1
                                   maxLength: 255
                                   pattern: ^[^\s*?[\]]+$
-                                  description: As in spec.link[].
                                 args:
                                   maxItems: 1000
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: As in spec.link[].
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: As in spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: As in spec.link[].
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 64
                                   pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                   nullable: true
                                 retry:
-                                  description: As in spec.link[].
                                   type: object
                                   properties:
                                     maxRetries:
-                                      description: As in spec.link[].
                                       type: integer
                                       minimum: 0
                                       maximum: 1000
                                       format: int64
                                       nullable: true
                                     backoff:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     maxBackoff:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     jitter:
-                                      description: As in spec.link[].
                                       type: boolean
                                       nullable: true
                                     for:
-                                      description: As in spec.link[].
                                       minItems: 1
                                       maxItems: 64
                                       type: array
@@ -3883,41 +3395,35 @@ spec:
                                         pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                       nullable: true
                                     when:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 1
                                       maxLength: 2048
                                       nullable: true
                                     escalateTo:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       nullable: true
                                     onLost:
-                                      description: As in spec.link[].
                                       type: string
                                       enum:
                                         - Retry
                                         - Fail
                                   nullable: true
                                 timeLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
@@ -3926,8 +3432,8 @@ spec:
                               required:
                                 - task
                             nullable: true
+                            description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                           linkError:
-                            description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                             maxItems: 64
                             type: array
                             items:
@@ -3938,88 +3444,73 @@ spec:
                                   minLength: 1
                                   maxLength: 255
                                   pattern: ^[^\s*?[\]]+$
-                                  description: As in spec.link[].
                                 args:
                                   maxItems: 1000
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: As in spec.link[].
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: As in spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: As in spec.link[].
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: As in spec.link[].
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: As in spec.link[].
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 64
                                   pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                   nullable: true
                                 retry:
-                                  description: As in spec.link[].
                                   type: object
                                   properties:
                                     maxRetries:
-                                      description: As in spec.link[].
                                       type: integer
                                       minimum: 0
                                       maximum: 1000
                                       format: int64
                                       nullable: true
                                     backoff:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     maxBackoff:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     jitter:
-                                      description: As in spec.link[].
                                       type: boolean
                                       nullable: true
                                     for:
-                                      description: As in spec.link[].
                                       minItems: 1
                                       maxItems: 64
                                       type: array
@@ -4029,41 +3520,35 @@ spec:
                                         pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                       nullable: true
                                     when:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 1
                                       maxLength: 2048
                                       nullable: true
                                     escalateTo:
-                                      description: As in spec.link[].
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       nullable: true
                                     onLost:
-                                      description: As in spec.link[].
                                       type: string
                                       enum:
                                         - Retry
                                         - Fail
                                   nullable: true
                                 timeLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: As in spec.link[].
                                   type: string
                                   minLength: 2
                                   maxLength: 32
@@ -4072,34 +3557,30 @@ spec:
                               required:
                                 - task
                             nullable: true
+                            description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                           chain:
-                            description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                             maxItems: 10000
                             type: array
                             items:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -4109,46 +3590,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -4156,66 +3629,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -4223,21 +3683,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                               oneOf:
                                 - required:
                                     - task
@@ -4249,34 +3704,30 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                            description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                           group:
-                            description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                             maxItems: 250000
                             type: array
                             items:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -4286,46 +3737,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -4333,66 +3776,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -4400,21 +3830,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                               oneOf:
                                 - required:
                                     - task
@@ -4426,8 +3851,8 @@ spec:
                                     - chord
                                 - required:
                                     - map
+                            description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                           chord:
-                            description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                             type: object
                             properties:
                               header:
@@ -4437,26 +3862,22 @@ spec:
                                   type: object
                                   properties:
                                     name:
-                                      description: A name, unique in the workflow.
                                       type: string
                                       minLength: 1
                                       maxLength: 63
                                       pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                       nullable: true
                                     when:
-                                      description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                       type: string
                                       minLength: 1
                                       maxLength: 2048
                                       nullable: true
                                     onFailure:
-                                      description: Continue.
                                       type: string
                                       enum:
                                         - Fail
                                         - Continue
                                     task:
-                                      description: A single task.
                                       type: string
                                       minLength: 1
                                       maxLength: 255
@@ -4466,46 +3887,38 @@ spec:
                                       type: array
                                       items:
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Positional arguments.
                                       nullable: true
                                     kwargs:
                                       type: object
-                                      description: Named arguments.
                                       x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
                                     immutable:
-                                      description: When true the task gets only its own arguments, not the result of the step before.
                                       type: boolean
                                       nullable: true
                                     queue:
-                                      description: TaskQueue of this namespace to send the task to.
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                       nullable: true
                                     priority:
-                                      description: 9 is the most urgent, 0 the least, on every broker.
                                       type: integer
                                       minimum: 0
                                       maximum: 9
                                       format: int64
                                       nullable: true
                                     countdown:
-                                      description: Run the task so long after it became due, 90s say.
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     eta:
-                                      description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                       type: string
                                       maxLength: 64
                                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                       nullable: true
                                     expires:
-                                      description: The task fails with Expired if no worker began it by then.
                                       type: string
                                       minLength: 2
                                       maxLength: 64
@@ -4513,66 +3926,53 @@ spec:
                                       nullable: true
                                     retry:
                                       type: object
-                                      description: Run the task again when it failed.
                                       x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
                                     timeLimit:
-                                      description: The longest an attempt may run.
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     softTimeLimit:
-                                      description: When an attempt is told to come to an end by itself.
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     waitLimit:
-                                      description: The longest an attempt may wait for a worker once it is due.
                                       type: string
                                       minLength: 2
                                       maxLength: 32
                                       pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                       nullable: true
                                     link:
-                                      description: Tasks that are called with the result when this succeeded, as Celery link.
                                       maxItems: 64
                                       type: array
                                       items:
                                         type: object
-                                        description: A task, written like spec.link[].
                                         x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
                                     linkError:
-                                      description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                       maxItems: 64
                                       type: array
                                       items:
                                         type: object
-                                        description: A task, written like spec.link[].
                                         x-kubernetes-preserve-unknown-fields: true
                                       nullable: true
                                     chain:
-                                      description: Elements that run one after the other, each given the result of the one before.
                                       maxItems: 10000
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
                                     group:
-                                      description: Elements that run side by side, each given the same input.
                                       maxItems: 250000
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
                                     chord:
-                                      description: A group with something to do afterwards.
                                       type: object
                                       properties:
                                         header:
@@ -4580,21 +3980,16 @@ spec:
                                           type: array
                                           items:
                                             type: object
-                                            description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                             x-kubernetes-preserve-unknown-fields: true
-                                          description: Elements that run side by side, as in a group.
                                         body:
                                           type: object
-                                          description: The element that runs once every element of the header succeeded.
                                           x-kubernetes-preserve-unknown-fields: true
                                       required:
                                         - header
                                         - body
                                     map:
                                       type: object
-                                      description: One task, or one element, run for every item of a list.
                                       x-kubernetes-preserve-unknown-fields: true
-                                  description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                                   oneOf:
                                     - required:
                                         - task
@@ -4606,31 +4001,26 @@ spec:
                                         - chord
                                     - required:
                                         - map
-                                description: Elements that run side by side, as in a group.
                               body:
                                 type: object
                                 properties:
                                   name:
-                                    description: A name, unique in the workflow.
                                     type: string
                                     minLength: 1
                                     maxLength: 63
                                     pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   onFailure:
-                                    description: Continue.
                                     type: string
                                     enum:
                                       - Fail
                                       - Continue
                                   task:
-                                    description: A single task.
                                     type: string
                                     minLength: 1
                                     maxLength: 255
@@ -4640,46 +4030,38 @@ spec:
                                     type: array
                                     items:
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Positional arguments.
                                     nullable: true
                                   kwargs:
                                     type: object
-                                    description: Named arguments.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   immutable:
-                                    description: When true the task gets only its own arguments, not the result of the step before.
                                     type: boolean
                                     nullable: true
                                   queue:
-                                    description: TaskQueue of this namespace to send the task to.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   priority:
-                                    description: 9 is the most urgent, 0 the least, on every broker.
                                     type: integer
                                     minimum: 0
                                     maximum: 9
                                     format: int64
                                     nullable: true
                                   countdown:
-                                    description: Run the task so long after it became due, 90s say.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   eta:
-                                    description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                     type: string
                                     maxLength: 64
                                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                     nullable: true
                                   expires:
-                                    description: The task fails with Expired if no worker began it by then.
                                     type: string
                                     minLength: 2
                                     maxLength: 64
@@ -4687,66 +4069,53 @@ spec:
                                     nullable: true
                                   retry:
                                     type: object
-                                    description: Run the task again when it failed.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   timeLimit:
-                                    description: The longest an attempt may run.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   softTimeLimit:
-                                    description: When an attempt is told to come to an end by itself.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   waitLimit:
-                                    description: The longest an attempt may wait for a worker once it is due.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   link:
-                                    description: Tasks that are called with the result when this succeeded, as Celery link.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   linkError:
-                                    description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   chain:
-                                    description: Elements that run one after the other, each given the result of the one before.
                                     maxItems: 10000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   group:
-                                    description: Elements that run side by side, each given the same input.
                                     maxItems: 250000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   chord:
-                                    description: A group with something to do afterwards.
                                     type: object
                                     properties:
                                       header:
@@ -4754,21 +4123,16 @@ spec:
                                         type: array
                                         items:
                                           type: object
-                                          description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                           x-kubernetes-preserve-unknown-fields: true
-                                        description: Elements that run side by side, as in a group.
                                       body:
                                         type: object
-                                        description: The element that runs once every element of the header succeeded.
                                         x-kubernetes-preserve-unknown-fields: true
                                     required:
                                       - header
                                       - body
                                   map:
                                     type: object
-                                    description: One task, or one element, run for every item of a list.
                                     x-kubernetes-preserve-unknown-fields: true
-                                description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                                 oneOf:
                                   - required:
                                       - task
@@ -4783,19 +4147,17 @@ spec:
                             required:
                               - header
                               - body
+                            description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                           map:
-                            description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.
                             type: object
                             properties:
                               task:
-                                description: The task to call for every item, with its own fields beside it.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
                                 nullable: true
                               args:
-                                description: Positional arguments after the item.
                                 maxItems: 1000
                                 type: array
                                 items:
@@ -4803,74 +4165,62 @@ spec:
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: Run the task again when it failed.
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: Attempts after the first one.
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: The wait before the first retry, doubled for each further one.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: The longest wait between two attempts.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: Whether each wait is shortened at random, by half at most, so that many retries do not meet.
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: Exceptions to retry after, by the name of their class or one that it is derived from.
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -4880,62 +4230,52 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: TaskQueue of this namespace for the retries.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: What to do when the task was lost with its worker.
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               over:
-                                description: The items, any JSON.
                                 maxItems: 100000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               range:
-                                description: Integers as items.
                                 x-kubernetes-preserve-unknown-fields: true
                               unpack:
-                                description: When true every item is a list, and its entries are the arguments.
                                 type: boolean
                                 nullable: true
                               chunk:
-                                description: Send so many items with one message, which one worker runs in turn.
                                 type: integer
                                 minimum: 1
                                 maximum: 100000
@@ -4945,26 +4285,22 @@ spec:
                                 type: object
                                 properties:
                                   name:
-                                    description: A name, unique in the workflow.
                                     type: string
                                     minLength: 1
                                     maxLength: 63
                                     pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   onFailure:
-                                    description: Continue.
                                     type: string
                                     enum:
                                       - Fail
                                       - Continue
                                   task:
-                                    description: A single task.
                                     type: string
                                     minLength: 1
                                     maxLength: 255
@@ -4974,46 +4310,38 @@ spec:
                                     type: array
                                     items:
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Positional arguments.
                                     nullable: true
                                   kwargs:
                                     type: object
-                                    description: Named arguments.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   immutable:
-                                    description: When true the task gets only its own arguments, not the result of the step before.
                                     type: boolean
                                     nullable: true
                                   queue:
-                                    description: TaskQueue of this namespace to send the task to.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   priority:
-                                    description: 9 is the most urgent, 0 the least, on every broker.
                                     type: integer
                                     minimum: 0
                                     maximum: 9
                                     format: int64
                                     nullable: true
                                   countdown:
-                                    description: Run the task so long after it became due, 90s say.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   eta:
-                                    description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                     type: string
                                     maxLength: 64
                                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                     nullable: true
                                   expires:
-                                    description: The task fails with Expired if no worker began it by then.
                                     type: string
                                     minLength: 2
                                     maxLength: 64
@@ -5021,66 +4349,53 @@ spec:
                                     nullable: true
                                   retry:
                                     type: object
-                                    description: Run the task again when it failed.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   timeLimit:
-                                    description: The longest an attempt may run.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   softTimeLimit:
-                                    description: When an attempt is told to come to an end by itself.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   waitLimit:
-                                    description: The longest an attempt may wait for a worker once it is due.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   link:
-                                    description: Tasks that are called with the result when this succeeded, as Celery link.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   linkError:
-                                    description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   chain:
-                                    description: Elements that run one after the other, each given the result of the one before.
                                     maxItems: 10000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   group:
-                                    description: Elements that run side by side, each given the same input.
                                     maxItems: 250000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   chord:
-                                    description: A group with something to do afterwards.
                                     type: object
                                     properties:
                                       header:
@@ -5088,17 +4403,13 @@ spec:
                                         type: array
                                         items:
                                           type: object
-                                          description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                           x-kubernetes-preserve-unknown-fields: true
-                                        description: Elements that run side by side, as in a group.
                                       body:
                                         type: object
-                                        description: The element that runs once every element of the header succeeded.
                                         x-kubernetes-preserve-unknown-fields: true
                                     required:
                                       - header
                                       - body
-                                description: Instead of task.
                                 oneOf:
                                   - required:
                                       - task
@@ -5109,7 +4420,8 @@ spec:
                                   - required:
                                       - chord
                                 nullable: true
-                        description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
+                            description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
+                        description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
                         oneOf:
                           - required:
                               - task
@@ -5135,19 +4447,18 @@ spec:
                               message: 'is no name: letters, digits and _ only, and no digit at the front'
                           nullable: true
                         when:
-                          description: 'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.'
                           type: string
                           minLength: 1
                           maxLength: 2048
                           nullable: true
+                          description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
                         onFailure:
-                          description: 'Continue: when this failed, go on as if it had returned null. Fail when absent.'
                           type: string
                           enum:
                             - Fail
                             - Continue
+                          description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
                         task:
-                          description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                           type: string
                           minLength: 1
                           maxLength: 255
@@ -5155,13 +4466,14 @@ spec:
                             - rule: self.matches(r"^[^\s*?[\]]+$")
                               message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                           nullable: true
+                          description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                         args:
                           maxItems: 1000
                           type: array
                           items:
                             x-kubernetes-preserve-unknown-fields: true
-                          description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                           nullable: true
+                          description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                         kwargs:
                           type: object
                           description: 'Named arguments: any JSON for each.'
@@ -5172,21 +4484,20 @@ spec:
                           type: boolean
                           nullable: true
                         queue:
-                          description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                           type: string
                           minLength: 1
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           nullable: true
+                          description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                         priority:
-                          description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                           type: integer
                           minimum: 0
                           maximum: 9
                           format: int64
                           nullable: true
+                          description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                         countdown:
-                          description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -5194,6 +4505,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                         eta:
                           description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                           type: string
@@ -5212,18 +4524,15 @@ spec:
                               message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                           nullable: true
                         retry:
-                          description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                           type: object
                           properties:
                             maxRetries:
-                              description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                               type: integer
                               minimum: 0
                               maximum: 1000
                               format: int64
                               nullable: true
                             backoff:
-                              description: The wait before the first retry, doubled for each further one; 1s when absent.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -5232,7 +4541,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             maxBackoff:
-                              description: The longest wait between two attempts; 10m when absent.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -5241,11 +4549,9 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             jitter:
-                              description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                               type: boolean
                               nullable: true
                             for:
-                              description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                               minItems: 1
                               maxItems: 64
                               type: array
@@ -5255,27 +4561,24 @@ spec:
                                 pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                               nullable: true
                             when:
-                              description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             escalateTo:
-                              description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             onLost:
-                              description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                               type: string
                               enum:
                                 - Retry
                                 - Fail
                           nullable: true
+                          description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                         timeLimit:
-                          description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -5283,8 +4586,8 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                         softTimeLimit:
-                          description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -5292,6 +4595,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                         waitLimit:
                           description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                           type: string
@@ -5302,7 +4606,6 @@ spec:
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
                         link:
-                          description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                           maxItems: 64
                           type: array
                           items:
@@ -5313,88 +4616,73 @@ spec:
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
-                                description: As in spec.link[].
                               args:
                                 maxItems: 1000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: As in spec.link[].
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: As in spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: As in spec.link[].
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: As in spec.link[].
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: As in spec.link[].
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: As in spec.link[].
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: As in spec.link[].
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: As in spec.link[].
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: As in spec.link[].
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -5404,41 +4692,35 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: As in spec.link[].
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -5447,8 +4729,8 @@ spec:
                             required:
                               - task
                           nullable: true
+                          description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                         linkError:
-                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                           maxItems: 64
                           type: array
                           items:
@@ -5459,88 +4741,73 @@ spec:
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
-                                description: As in spec.link[].
                               args:
                                 maxItems: 1000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: As in spec.link[].
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: As in spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: As in spec.link[].
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: As in spec.link[].
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: As in spec.link[].
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: As in spec.link[].
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: As in spec.link[].
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: As in spec.link[].
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: As in spec.link[].
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -5550,41 +4817,35 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: As in spec.link[].
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -5593,34 +4854,30 @@ spec:
                             required:
                               - task
                           nullable: true
+                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                         chain:
-                          description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                           maxItems: 10000
                           type: array
                           items:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -5630,46 +4887,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -5677,66 +4926,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -5744,21 +4980,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                             oneOf:
                               - required:
                                   - task
@@ -5771,34 +5002,30 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                          description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                         group:
-                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                           maxItems: 250000
                           type: array
                           items:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -5808,46 +5035,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -5855,66 +5074,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -5922,21 +5128,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                             oneOf:
                               - required:
                                   - task
@@ -5949,8 +5150,8 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                         chord:
-                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                           type: object
                           properties:
                             header:
@@ -5960,26 +5161,22 @@ spec:
                                 type: object
                                 properties:
                                   name:
-                                    description: A name, unique in the workflow.
                                     type: string
                                     minLength: 1
                                     maxLength: 63
                                     pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   onFailure:
-                                    description: Continue.
                                     type: string
                                     enum:
                                       - Fail
                                       - Continue
                                   task:
-                                    description: A single task.
                                     type: string
                                     minLength: 1
                                     maxLength: 255
@@ -5989,46 +5186,38 @@ spec:
                                     type: array
                                     items:
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Positional arguments.
                                     nullable: true
                                   kwargs:
                                     type: object
-                                    description: Named arguments.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   immutable:
-                                    description: When true the task gets only its own arguments, not the result of the step before.
                                     type: boolean
                                     nullable: true
                                   queue:
-                                    description: TaskQueue of this namespace to send the task to.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   priority:
-                                    description: 9 is the most urgent, 0 the least, on every broker.
                                     type: integer
                                     minimum: 0
                                     maximum: 9
                                     format: int64
                                     nullable: true
                                   countdown:
-                                    description: Run the task so long after it became due, 90s say.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   eta:
-                                    description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                     type: string
                                     maxLength: 64
                                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                     nullable: true
                                   expires:
-                                    description: The task fails with Expired if no worker began it by then.
                                     type: string
                                     minLength: 2
                                     maxLength: 64
@@ -6036,66 +5225,53 @@ spec:
                                     nullable: true
                                   retry:
                                     type: object
-                                    description: Run the task again when it failed.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   timeLimit:
-                                    description: The longest an attempt may run.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   softTimeLimit:
-                                    description: When an attempt is told to come to an end by itself.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   waitLimit:
-                                    description: The longest an attempt may wait for a worker once it is due.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   link:
-                                    description: Tasks that are called with the result when this succeeded, as Celery link.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   linkError:
-                                    description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   chain:
-                                    description: Elements that run one after the other, each given the result of the one before.
                                     maxItems: 10000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   group:
-                                    description: Elements that run side by side, each given the same input.
                                     maxItems: 250000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   chord:
-                                    description: A group with something to do afterwards.
                                     type: object
                                     properties:
                                       header:
@@ -6103,21 +5279,16 @@ spec:
                                         type: array
                                         items:
                                           type: object
-                                          description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                           x-kubernetes-preserve-unknown-fields: true
-                                        description: Elements that run side by side, as in a group.
                                       body:
                                         type: object
-                                        description: The element that runs once every element of the header succeeded.
                                         x-kubernetes-preserve-unknown-fields: true
                                     required:
                                       - header
                                       - body
                                   map:
                                     type: object
-                                    description: One task, or one element, run for every item of a list.
                                     x-kubernetes-preserve-unknown-fields: true
-                                description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                                 oneOf:
                                   - required:
                                       - task
@@ -6129,31 +5300,26 @@ spec:
                                       - chord
                                   - required:
                                       - map
-                              description: Elements that run side by side, as in a group.
                             body:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -6163,46 +5329,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -6210,66 +5368,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -6277,21 +5422,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                               oneOf:
                                 - required:
                                     - task
@@ -6307,12 +5447,11 @@ spec:
                             - header
                             - body
                           nullable: true
+                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                         map:
-                          description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.
                           type: object
                           properties:
                             task:
-                              description: The task to call for every item, with its own fields beside it.
                               type: string
                               minLength: 1
                               maxLength: 255
@@ -6321,7 +5460,6 @@ spec:
                                   message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                               nullable: true
                             args:
-                              description: Positional arguments after the item.
                               maxItems: 1000
                               type: array
                               items:
@@ -6329,25 +5467,21 @@ spec:
                               nullable: true
                             kwargs:
                               type: object
-                              description: Named arguments.
                               x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             queue:
-                              description: TaskQueue of this namespace to send the task to.
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             priority:
-                              description: 9 is the most urgent, 0 the least, on every broker.
                               type: integer
                               minimum: 0
                               maximum: 9
                               format: int64
                               nullable: true
                             countdown:
-                              description: Run the task so long after it became due, 90s say.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6356,7 +5490,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             eta:
-                              description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                               type: string
                               maxLength: 64
                               x-kubernetes-validations:
@@ -6364,7 +5497,6 @@ spec:
                                   message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                               nullable: true
                             expires:
-                              description: The task fails with Expired if no worker began it by then.
                               type: string
                               minLength: 2
                               maxLength: 64
@@ -6373,18 +5505,15 @@ spec:
                                   message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                               nullable: true
                             retry:
-                              description: Run the task again when it failed.
                               type: object
                               properties:
                                 maxRetries:
-                                  description: Attempts after the first one.
                                   type: integer
                                   minimum: 0
                                   maximum: 1000
                                   format: int64
                                   nullable: true
                                 backoff:
-                                  description: The wait before the first retry, doubled for each further one.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
@@ -6393,7 +5522,6 @@ spec:
                                       message: is no duration; write 90s, 10m or 1h30m
                                   nullable: true
                                 maxBackoff:
-                                  description: The longest wait between two attempts.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
@@ -6402,11 +5530,9 @@ spec:
                                       message: is no duration; write 90s, 10m or 1h30m
                                   nullable: true
                                 jitter:
-                                  description: Whether each wait is shortened at random, by half at most, so that many retries do not meet.
                                   type: boolean
                                   nullable: true
                                 for:
-                                  description: Exceptions to retry after, by the name of their class or one that it is derived from.
                                   minItems: 1
                                   maxItems: 64
                                   type: array
@@ -6416,27 +5542,23 @@ spec:
                                     pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 escalateTo:
-                                  description: TaskQueue of this namespace for the retries.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 onLost:
-                                  description: What to do when the task was lost with its worker.
                                   type: string
                                   enum:
                                     - Retry
                                     - Fail
                               nullable: true
                             timeLimit:
-                              description: The longest an attempt may run.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6445,7 +5567,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             softTimeLimit:
-                              description: When an attempt is told to come to an end by itself.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6454,7 +5575,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             waitLimit:
-                              description: The longest an attempt may wait for a worker once it is due.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6463,21 +5583,17 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             over:
-                              description: The items, any JSON.
                               maxItems: 100000
                               type: array
                               items:
                                 x-kubernetes-preserve-unknown-fields: true
                               nullable: true
                             range:
-                              description: Integers as items.
                               x-kubernetes-preserve-unknown-fields: true
                             unpack:
-                              description: When true every item is a list, and its entries are the arguments.
                               type: boolean
                               nullable: true
                             chunk:
-                              description: Send so many items with one message, which one worker runs in turn.
                               type: integer
                               minimum: 1
                               maximum: 100000
@@ -6487,26 +5603,22 @@ spec:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -6516,46 +5628,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -6563,66 +5667,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -6630,17 +5721,13 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
-                              description: Instead of task.
                               oneOf:
                                 - required:
                                     - task
@@ -6652,6 +5739,7 @@ spec:
                                     - chord
                               nullable: true
                           nullable: true
+                          description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
                       description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                       x-kubernetes-validations:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
@@ -6686,21 +5774,20 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                     queue:
-                      description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                       type: string
                       minLength: 1
                       maxLength: 253
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                       nullable: true
+                      description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                     priority:
-                      description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                       type: integer
                       minimum: 0
                       maximum: 9
                       format: int64
                       nullable: true
+                      description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                     countdown:
-                      description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -6708,6 +5795,7 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
+                      description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                     eta:
                       description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                       type: string
@@ -6726,18 +5814,15 @@ spec:
                           message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                       nullable: true
                     retry:
-                      description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                       type: object
                       properties:
                         maxRetries:
-                          description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                           type: integer
                           minimum: 0
                           maximum: 1000
                           format: int64
                           nullable: true
                         backoff:
-                          description: The wait before the first retry, doubled for each further one; 1s when absent.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -6746,7 +5831,6 @@ spec:
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
                         maxBackoff:
-                          description: The longest wait between two attempts; 10m when absent.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -6755,11 +5839,9 @@ spec:
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
                         jitter:
-                          description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                           type: boolean
                           nullable: true
                         for:
-                          description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                           minItems: 1
                           maxItems: 64
                           type: array
@@ -6769,27 +5851,24 @@ spec:
                             pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                           nullable: true
                         when:
-                          description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                           type: string
                           minLength: 1
                           maxLength: 2048
                           nullable: true
                         escalateTo:
-                          description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                           type: string
                           minLength: 1
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           nullable: true
                         onLost:
-                          description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                           type: string
                           enum:
                             - Retry
                             - Fail
                       nullable: true
+                      description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                     timeLimit:
-                      description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -6797,8 +5876,8 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
+                      description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                     softTimeLimit:
-                      description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -6806,6 +5885,7 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
+                      description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                     waitLimit:
                       description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                       type: string
@@ -6849,19 +5929,18 @@ spec:
                               message: 'is no name: letters, digits and _ only, and no digit at the front'
                           nullable: true
                         when:
-                          description: 'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.'
                           type: string
                           minLength: 1
                           maxLength: 2048
                           nullable: true
+                          description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
                         onFailure:
-                          description: 'Continue: when this failed, go on as if it had returned null. Fail when absent.'
                           type: string
                           enum:
                             - Fail
                             - Continue
+                          description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
                         task:
-                          description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
                           type: string
                           minLength: 1
                           maxLength: 255
@@ -6869,13 +5948,14 @@ spec:
                             - rule: self.matches(r"^[^\s*?[\]]+$")
                               message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                           nullable: true
+                          description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
                         args:
                           maxItems: 1000
                           type: array
                           items:
                             x-kubernetes-preserve-unknown-fields: true
-                          description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                           nullable: true
+                          description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                         kwargs:
                           type: object
                           description: 'Named arguments: any JSON for each.'
@@ -6886,21 +5966,20 @@ spec:
                           type: boolean
                           nullable: true
                         queue:
-                          description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                           type: string
                           minLength: 1
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           nullable: true
+                          description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                         priority:
-                          description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                           type: integer
                           minimum: 0
                           maximum: 9
                           format: int64
                           nullable: true
+                          description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                         countdown:
-                          description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -6908,6 +5987,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                         eta:
                           description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                           type: string
@@ -6926,18 +6006,15 @@ spec:
                               message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                           nullable: true
                         retry:
-                          description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                           type: object
                           properties:
                             maxRetries:
-                              description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                               type: integer
                               minimum: 0
                               maximum: 1000
                               format: int64
                               nullable: true
                             backoff:
-                              description: The wait before the first retry, doubled for each further one; 1s when absent.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6946,7 +6023,6 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             maxBackoff:
-                              description: The longest wait between two attempts; 10m when absent.
                               type: string
                               minLength: 2
                               maxLength: 32
@@ -6955,11 +6031,9 @@ spec:
                                   message: is no duration; write 90s, 10m or 1h30m
                               nullable: true
                             jitter:
-                              description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                               type: boolean
                               nullable: true
                             for:
-                              description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                               minItems: 1
                               maxItems: 64
                               type: array
@@ -6969,27 +6043,24 @@ spec:
                                 pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                               nullable: true
                             when:
-                              description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                               type: string
                               minLength: 1
                               maxLength: 2048
                               nullable: true
                             escalateTo:
-                              description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                               type: string
                               minLength: 1
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               nullable: true
                             onLost:
-                              description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                               type: string
                               enum:
                                 - Retry
                                 - Fail
                           nullable: true
+                          description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                         timeLimit:
-                          description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -6997,8 +6068,8 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                         softTimeLimit:
-                          description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -7006,6 +6077,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                         waitLimit:
                           description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                           type: string
@@ -7016,7 +6088,6 @@ spec:
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
                         link:
-                          description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
                           maxItems: 64
                           type: array
                           items:
@@ -7027,88 +6098,73 @@ spec:
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
-                                description: As in spec.link[].
                               args:
                                 maxItems: 1000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: As in spec.link[].
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: As in spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: As in spec.link[].
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: As in spec.link[].
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: As in spec.link[].
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: As in spec.link[].
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: As in spec.link[].
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: As in spec.link[].
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: As in spec.link[].
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -7118,41 +6174,35 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: As in spec.link[].
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -7161,8 +6211,8 @@ spec:
                             required:
                               - task
                           nullable: true
+                          description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
                         linkError:
-                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                           maxItems: 64
                           type: array
                           items:
@@ -7173,88 +6223,73 @@ spec:
                                 minLength: 1
                                 maxLength: 255
                                 pattern: ^[^\s*?[\]]+$
-                                description: As in spec.link[].
                               args:
                                 maxItems: 1000
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: As in spec.link[].
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: As in spec.link[].
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: As in spec.link[].
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: As in spec.link[].
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: As in spec.link[].
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 64
                                 pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                                 nullable: true
                               retry:
-                                description: As in spec.link[].
                                 type: object
                                 properties:
                                   maxRetries:
-                                    description: As in spec.link[].
                                     type: integer
                                     minimum: 0
                                     maximum: 1000
                                     format: int64
                                     nullable: true
                                   backoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   maxBackoff:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   jitter:
-                                    description: As in spec.link[].
                                     type: boolean
                                     nullable: true
                                   for:
-                                    description: As in spec.link[].
                                     minItems: 1
                                     maxItems: 64
                                     type: array
@@ -7264,41 +6299,35 @@ spec:
                                       pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                                     nullable: true
                                   when:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   escalateTo:
-                                    description: As in spec.link[].
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   onLost:
-                                    description: As in spec.link[].
                                     type: string
                                     enum:
                                       - Retry
                                       - Fail
                                 nullable: true
                               timeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: As in spec.link[].
                                 type: string
                                 minLength: 2
                                 maxLength: 32
@@ -7307,34 +6336,30 @@ spec:
                             required:
                               - task
                           nullable: true
+                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
                         chain:
-                          description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                           maxItems: 10000
                           type: array
                           items:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -7344,46 +6369,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -7391,66 +6408,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -7458,21 +6462,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                             oneOf:
                               - required:
                                   - task
@@ -7485,34 +6484,30 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                          description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
                         group:
-                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
                           maxItems: 250000
                           type: array
                           items:
                             type: object
                             properties:
                               name:
-                                description: A name, unique in the workflow.
                                 type: string
                                 minLength: 1
                                 maxLength: 63
                                 pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                 nullable: true
                               when:
-                                description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                 type: string
                                 minLength: 1
                                 maxLength: 2048
                                 nullable: true
                               onFailure:
-                                description: Continue.
                                 type: string
                                 enum:
                                   - Fail
                                   - Continue
                               task:
-                                description: A single task.
                                 type: string
                                 minLength: 1
                                 maxLength: 255
@@ -7522,46 +6517,38 @@ spec:
                                 type: array
                                 items:
                                   x-kubernetes-preserve-unknown-fields: true
-                                description: Positional arguments.
                                 nullable: true
                               kwargs:
                                 type: object
-                                description: Named arguments.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               immutable:
-                                description: When true the task gets only its own arguments, not the result of the step before.
                                 type: boolean
                                 nullable: true
                               queue:
-                                description: TaskQueue of this namespace to send the task to.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 nullable: true
                               priority:
-                                description: 9 is the most urgent, 0 the least, on every broker.
                                 type: integer
                                 minimum: 0
                                 maximum: 9
                                 format: int64
                                 nullable: true
                               countdown:
-                                description: Run the task so long after it became due, 90s say.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               eta:
-                                description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                 type: string
                                 maxLength: 64
                                 pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                 nullable: true
                               expires:
-                                description: The task fails with Expired if no worker began it by then.
                                 type: string
                                 minLength: 2
                                 maxLength: 64
@@ -7569,66 +6556,53 @@ spec:
                                 nullable: true
                               retry:
                                 type: object
-                                description: Run the task again when it failed.
                                 x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               timeLimit:
-                                description: The longest an attempt may run.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               softTimeLimit:
-                                description: When an attempt is told to come to an end by itself.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               waitLimit:
-                                description: The longest an attempt may wait for a worker once it is due.
                                 type: string
                                 minLength: 2
                                 maxLength: 32
                                 pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                 nullable: true
                               link:
-                                description: Tasks that are called with the result when this succeeded, as Celery link.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               linkError:
-                                description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                 maxItems: 64
                                 type: array
                                 items:
                                   type: object
-                                  description: A task, written like spec.link[].
                                   x-kubernetes-preserve-unknown-fields: true
                                 nullable: true
                               chain:
-                                description: Elements that run one after the other, each given the result of the one before.
                                 maxItems: 10000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               group:
-                                description: Elements that run side by side, each given the same input.
                                 maxItems: 250000
                                 type: array
                                 items:
                                   type: object
-                                  description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                   x-kubernetes-preserve-unknown-fields: true
                               chord:
-                                description: A group with something to do afterwards.
                                 type: object
                                 properties:
                                   header:
@@ -7636,21 +6610,16 @@ spec:
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Elements that run side by side, as in a group.
                                   body:
                                     type: object
-                                    description: The element that runs once every element of the header succeeded.
                                     x-kubernetes-preserve-unknown-fields: true
                                 required:
                                   - header
                                   - body
                               map:
                                 type: object
-                                description: One task, or one element, run for every item of a list.
                                 x-kubernetes-preserve-unknown-fields: true
-                            description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                             oneOf:
                               - required:
                                   - task
@@ -7663,8 +6632,8 @@ spec:
                               - required:
                                   - map
                           nullable: true
+                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
                         chord:
-                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
                           type: object
                           properties:
                             header:
@@ -7674,26 +6643,22 @@ spec:
                                 type: object
                                 properties:
                                   name:
-                                    description: A name, unique in the workflow.
                                     type: string
                                     minLength: 1
                                     maxLength: 63
                                     pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                     nullable: true
                                   when:
-                                    description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                     nullable: true
                                   onFailure:
-                                    description: Continue.
                                     type: string
                                     enum:
                                       - Fail
                                       - Continue
                                   task:
-                                    description: A single task.
                                     type: string
                                     minLength: 1
                                     maxLength: 255
@@ -7703,46 +6668,38 @@ spec:
                                     type: array
                                     items:
                                       x-kubernetes-preserve-unknown-fields: true
-                                    description: Positional arguments.
                                     nullable: true
                                   kwargs:
                                     type: object
-                                    description: Named arguments.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   immutable:
-                                    description: When true the task gets only its own arguments, not the result of the step before.
                                     type: boolean
                                     nullable: true
                                   queue:
-                                    description: TaskQueue of this namespace to send the task to.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     nullable: true
                                   priority:
-                                    description: 9 is the most urgent, 0 the least, on every broker.
                                     type: integer
                                     minimum: 0
                                     maximum: 9
                                     format: int64
                                     nullable: true
                                   countdown:
-                                    description: Run the task so long after it became due, 90s say.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   eta:
-                                    description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                     type: string
                                     maxLength: 64
                                     pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                     nullable: true
                                   expires:
-                                    description: The task fails with Expired if no worker began it by then.
                                     type: string
                                     minLength: 2
                                     maxLength: 64
@@ -7750,66 +6707,53 @@ spec:
                                     nullable: true
                                   retry:
                                     type: object
-                                    description: Run the task again when it failed.
                                     x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   timeLimit:
-                                    description: The longest an attempt may run.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   softTimeLimit:
-                                    description: When an attempt is told to come to an end by itself.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   waitLimit:
-                                    description: The longest an attempt may wait for a worker once it is due.
                                     type: string
                                     minLength: 2
                                     maxLength: 32
                                     pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                     nullable: true
                                   link:
-                                    description: Tasks that are called with the result when this succeeded, as Celery link.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   linkError:
-                                    description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                     maxItems: 64
                                     type: array
                                     items:
                                       type: object
-                                      description: A task, written like spec.link[].
                                       x-kubernetes-preserve-unknown-fields: true
                                     nullable: true
                                   chain:
-                                    description: Elements that run one after the other, each given the result of the one before.
                                     maxItems: 10000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   group:
-                                    description: Elements that run side by side, each given the same input.
                                     maxItems: 250000
                                     type: array
                                     items:
                                       type: object
-                                      description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                       x-kubernetes-preserve-unknown-fields: true
                                   chord:
-                                    description: A group with something to do afterwards.
                                     type: object
                                     properties:
                                       header:
@@ -7817,21 +6761,16 @@ spec:
                                         type: array
                                         items:
                                           type: object
-                                          description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                           x-kubernetes-preserve-unknown-fields: true
-                                        description: Elements that run side by side, as in a group.
                                       body:
                                         type: object
-                                        description: The element that runs once every element of the header succeeded.
                                         x-kubernetes-preserve-unknown-fields: true
                                     required:
                                       - header
                                       - body
                                   map:
                                     type: object
-                                    description: One task, or one element, run for every item of a list.
                                     x-kubernetes-preserve-unknown-fields: true
-                                description: 'An element: exactly one of task, chain, group, chord and map. Elements nest.'
                                 oneOf:
                                   - required:
                                       - task
@@ -7843,31 +6782,26 @@ spec:
                                       - chord
                                   - required:
                                       - map
-                              description: Elements that run side by side, as in a group.
                             body:
                               type: object
                               properties:
                                 name:
-                                  description: A name, unique in the workflow.
                                   type: string
                                   minLength: 1
                                   maxLength: 63
                                   pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                   nullable: true
                                 when:
-                                  description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run.
                                   type: string
                                   minLength: 1
                                   maxLength: 2048
                                   nullable: true
                                 onFailure:
-                                  description: Continue.
                                   type: string
                                   enum:
                                     - Fail
                                     - Continue
                                 task:
-                                  description: A single task.
                                   type: string
                                   minLength: 1
                                   maxLength: 255
@@ -7877,46 +6811,38 @@ spec:
                                   type: array
                                   items:
                                     x-kubernetes-preserve-unknown-fields: true
-                                  description: Positional arguments.
                                   nullable: true
                                 kwargs:
                                   type: object
-                                  description: Named arguments.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 immutable:
-                                  description: When true the task gets only its own arguments, not the result of the step before.
                                   type: boolean
                                   nullable: true
                                 queue:
-                                  description: TaskQueue of this namespace to send the task to.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                   nullable: true
                                 priority:
-                                  description: 9 is the most urgent, 0 the least, on every broker.
                                   type: integer
                                   minimum: 0
                                   maximum: 9
                                   format: int64
                                   nullable: true
                                 countdown:
-                                  description: Run the task so long after it became due, 90s say.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 eta:
-                                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                                   type: string
                                   maxLength: 64
                                   pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                                   nullable: true
                                 expires:
-                                  description: The task fails with Expired if no worker began it by then.
                                   type: string
                                   minLength: 2
                                   maxLength: 64
@@ -7924,66 +6850,53 @@ spec:
                                   nullable: true
                                 retry:
                                   type: object
-                                  description: Run the task again when it failed.
                                   x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 timeLimit:
-                                  description: The longest an attempt may run.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 softTimeLimit:
-                                  description: When an attempt is told to come to an end by itself.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 waitLimit:
-                                  description: The longest an attempt may wait for a worker once it is due.
                                   type: string
                                   minLength: 2
                                   maxLength: 32
                                   pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                                   nullable: true
                                 link:
-                                  description: Tasks that are called with the result when this succeeded, as Celery link.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 linkError:
-                                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
                                   maxItems: 64
                                   type: array
                                   items:
                                     type: object
-                                    description: A task, written like spec.link[].
                                     x-kubernetes-preserve-unknown-fields: true
                                   nullable: true
                                 chain:
-                                  description: Elements that run one after the other, each given the result of the one before.
                                   maxItems: 10000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 group:
-                                  description: Elements that run side by side, each given the same input.
                                   maxItems: 250000
                                   type: array
                                   items:
                                     type: object
-                                    description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                     x-kubernetes-preserve-unknown-fields: true
                                 chord:
-                                  description: A group with something to do afterwards.
                                   type: object
                                   properties:
                                     header:
@@ -7991,21 +6904,16 @@ spec:
                                       type: array
                                       items:
                                         type: object
-                                        description: An element, written like spec.chain[]. Only the operator reads it, and says in the condition Succeeded what is wrong with it.
                                         x-kubernetes-preserve-unknown-fields: true
-                                      description: Elements that run side by side, as in a group.
                                     body:
                                       type: object
-                                      description: The element that runs once every element of the header succeeded.
                                       x-kubernetes-preserve-unknown-fields: true
                                   required:
                                     - header
                                     - body
                                 map:
                                   type: object
-                                  description: One task, or one element, run for every item of a list.
                                   x-kubernetes-preserve-unknown-fields: true
-                              description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
                               oneOf:
                                 - required:
                                     - task
@@ -8021,6 +6929,7 @@ spec:
                             - header
                             - body
                           nullable: true
+                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
                       description: 'Instead of task: an element, a chain say, that is run for every item, with the item as its input.'
                       x-kubernetes-validations:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) == 1'
@@ -8054,8 +6963,8 @@ spec:
                         type: array
                         items:
                           x-kubernetes-preserve-unknown-fields: true
-                        description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
                         nullable: true
+                        description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
                         description: 'Named arguments: any JSON for each.'
@@ -8066,21 +6975,20 @@ spec:
                         type: boolean
                         nullable: true
                       queue:
-                        description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
+                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
                       priority:
-                        description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
+                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
                       countdown:
-                        description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -8088,6 +6996,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
                       eta:
                         description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
@@ -8106,18 +7015,15 @@ spec:
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
                       retry:
-                        description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
                         type: object
                         properties:
                           maxRetries:
-                            description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
                             type: integer
                             minimum: 0
                             maximum: 1000
                             format: int64
                             nullable: true
                           backoff:
-                            description: The wait before the first retry, doubled for each further one; 1s when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -8126,7 +7032,6 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           maxBackoff:
-                            description: The longest wait between two attempts; 10m when absent.
                             type: string
                             minLength: 2
                             maxLength: 32
@@ -8135,11 +7040,9 @@ spec:
                                 message: is no duration; write 90s, 10m or 1h30m
                             nullable: true
                           jitter:
-                            description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
                             type: boolean
                             nullable: true
                           for:
-                            description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -8149,27 +7052,24 @@ spec:
                               pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                             nullable: true
                           when:
-                            description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
                           escalateTo:
-                            description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
                           onLost:
-                            description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
                             type: string
                             enum:
                               - Retry
                               - Fail
                         nullable: true
+                        description: Run the task again when it failed. See kubectl explain workflow.spec.retry.
                       timeLimit:
-                        description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -8177,8 +7077,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
                       softTimeLimit:
-                        description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -8186,6 +7086,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
                         description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
@@ -8249,7 +7150,7 @@ spec:
                   description: Whether status shows a small final result, what tasks report while they run, and the messages of their errors; of an error only its type when false. True when absent.
                   type: boolean
                   nullable: true
-              description: 'What to run, and how: exactly one of task, chain, group, chord and map, with fields for the whole run. Only suspend, cancel, retryFailed, deadline and ttlAfterFinished can be changed once the Workflow exists.'
+              description: 'The work to run: exactly one of task, chain, group, chord and map, and the fields for the whole run. Only suspend, cancel, retryFailed, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.'
               x-kubernetes-validations:
                 - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                   message: give exactly one of task, chain, group, chord, map
