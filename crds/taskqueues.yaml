@@ -37,7 +37,7 @@ spec:
         - name: Held
           type: integer
           jsonPath: .status.held
-          description: Messages of workflows that are due but kept back until workers are near.
+          description: Messages of Workflows that are due, and stay in the operator until a worker can start them soon.
         - name: In-Flight
           type: integer
           jsonPath: .status.inFlight
@@ -49,11 +49,11 @@ spec:
         - name: Oldest
           type: date
           jsonPath: .status.oldestSince
-          description: How long the oldest waiting or held task has waited, at least.
+          description: The minimum time that the oldest waiting or held task has waited.
         - name: In
           type: string
           jsonPath: .status.rateIn
-          description: Tasks that came, over the last minute.
+          description: Tasks that arrived, over the last minute.
         - name: Out
           type: string
           jsonPath: .status.rateOut
@@ -65,7 +65,7 @@ spec:
         - name: Scheduled
           type: integer
           jsonPath: .status.scheduled
-          description: Tasks of workflows whose time has not come.
+          description: Tasks of Workflows that are not due yet.
           priority: 1
         - name: Workers
           type: integer
@@ -75,7 +75,7 @@ spec:
         - name: Queue
           type: string
           jsonPath: .status.queueName
-          description: The name on the wire.
+          description: The name of the queue in the broker.
           priority: 1
         - name: Connection
           type: string
@@ -92,7 +92,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: 'A TaskQueue is a queue of Celery tasks: where it lies and which tasks go there.'
+          description: A TaskQueue is a queue of Celery tasks. It says which broker holds the queue and which tasks go there.
           required:
             - spec
           properties:
@@ -111,33 +111,33 @@ spec:
               properties:
                 connection:
                   default: arpeggio
-                  description: 'Name of a Secret of type arpeggio.dev/connection in this namespace: where the broker and the result store are.'
+                  description: The name of a Secret of type arpeggio.dev/connection in this namespace. The Secret says where the broker and the result store are.
                   type: string
                   minLength: 1
                   maxLength: 253
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                 queueName:
-                  description: The queue's name on the wire, as Celery clients know it. The object's own name when absent.
+                  description: The name of the queue in the broker, as Celery clients know it. The default is the name of this object.
                   type: string
                   minLength: 1
                   maxLength: 200
                   pattern: ^[A-Za-z0-9_.][A-Za-z0-9_.-]*$
                   nullable: true
                 queueType:
-                  description: 'Only for RabbitMQ: the type of the queue if the operator has to make it. When absent, that of the virtual host, usually classic. Celery''s applications have to declare the same type.'
+                  description: 'Only for RabbitMQ: the type of the queue, if the operator has to create it. The default is that of the virtual host, usually classic. Celery applications must declare the same type.'
                   type: string
                   enum:
                     - classic
                     - quorum
                 maxPriority:
-                  description: 'Only for RabbitMQ and classic queues: how many priorities the queue distinguishes if the operator has to make it; 9 for those of Workflows. Celery''s applications have to declare the same x-max-priority. When absent, RabbitMQ ignores priorities.'
+                  description: 'Only for classic queues of RabbitMQ: the number of priorities, if the operator has to create the queue. Use 9 for the priorities of Workflows. Celery applications must declare the same x-max-priority. Without this field, RabbitMQ ignores priorities.'
                   type: integer
                   minimum: 1
                   maximum: 255
                   format: int64
                   nullable: true
                 routes:
-                  description: 'Task names that belong to this queue, as in Celery task_routes. A glob may stand in a name: * for any characters, ? for one. An exact name wins over a glob, a longer literal beginning over a shorter; two queues that claim a task equally get the condition reason RouteConflict.'
+                  description: 'The names of the tasks that go to this queue, as in Celery task_routes. A name can be a glob: * matches any characters, and ? matches one. An exact name wins over a glob. Among globs, the longer literal prefix wins. Two queues that claim a task equally get the condition reason RouteConflict.'
                   maxItems: 1000
                   type: array
                   items:
@@ -148,7 +148,7 @@ spec:
                   x-kubernetes-list-type: set
                   nullable: true
                 tasks:
-                  description: The only tasks that Workflows may send to this queue, by name or glob. Every one when absent. What other Celery clients send is not checked.
+                  description: The only tasks that Workflows may send to this queue, by name or glob. The default is every task. Tasks from other Celery clients are not checked.
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -160,18 +160,18 @@ spec:
                   x-kubernetes-list-type: set
                   nullable: true
                 retry:
-                  description: When a failed task is tried again, for tasks of Workflows that have no retry of their own. Tasks that other Celery clients send have Celery's own.
+                  description: The retry policy for tasks of Workflows that have no retry of their own. Tasks from other Celery clients keep Celery's own retries.
                   type: object
                   properties:
                     maxRetries:
-                      description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
+                      description: The number of attempts after the first one. The default is 3. Attempts that were lost with their worker are counted separately.
                       type: integer
                       minimum: 0
                       maximum: 1000
                       format: int64
                       nullable: true
                     backoff:
-                      description: The wait before the first retry, doubled for each further one; 1s when absent.
+                      description: The wait before the first retry. It doubles for each further retry. The default is 1s.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -180,7 +180,7 @@ spec:
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
                     maxBackoff:
-                      description: The longest wait between two attempts; 10m when absent.
+                      description: The longest wait between two attempts. The default is 10m.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -189,11 +189,11 @@ spec:
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
                     jitter:
-                      description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
+                      description: Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.
                       type: boolean
                       nullable: true
                     for:
-                      description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
+                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For your own classes, Celery workers report only the exact class, not its base classes.'
                       minItems: 1
                       maxItems: 64
                       type: array
@@ -204,18 +204,18 @@ spec:
                       nullable: true
                   nullable: true
                 paused:
-                  description: No worker takes anything from this queue while this is true. What runs goes on, and what is sent waits. Pods that have nothing else to do may go.
+                  description: If true, no worker takes a task from this queue. Running tasks continue, and new tasks wait. Pods that have no other work may be removed.
                   type: boolean
                   nullable: true
                 maxInFlight:
-                  description: How many tasks of this queue may be at workers at the same time, over all pods. The others wait in the queue, and ask for no pods.
+                  description: How many tasks of this queue workers may have at the same time, across all pods. Other tasks wait in the queue, and no pods are started for them.
                   type: integer
                   minimum: 1
                   maximum: 10000
                   format: int64
                   nullable: true
                 rateLimit:
-                  description: 'How many tasks of this queue may begin in a second, minute or hour, over all pods: 10/s, 5/m, 100/h. They begin at even distances. Unlike Celery''s rate_limit, which counts for each worker, it holds for the queue.'
+                  description: 'How many tasks of this queue may start in a second, minute or hour, across all pods: 10/s, 5/m or 100/h. The starts are evenly spaced. The limit is for the whole queue, whereas Celery''s rate_limit is for each worker.'
                   type: string
                   maxLength: 20
                   pattern: ^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$
@@ -227,23 +227,23 @@ spec:
                       type: string
                       maxLength: 8
                       pattern: ^[1-9][0-9]{0,5}(Ki|Mi)$
-                      description: 'The largest result that still travels through Redis itself: 256Ki, 1Mi.'
+                      description: The size of the largest result that still goes through Redis, such as 256Ki or 1Mi.
                   required:
                     - above
-                  description: Results of this queue's tasks that are larger go to the object store or the volume that the connection names as values, and travel as a reference. The tasks that get them see the values. Without either this has no effect.
+                  description: Stores large results of this queue's tasks in the object store or on the volume that the connection names in its key values. Only a reference is sent on, but the receiving task sees the value. This field has no effect if the connection names neither.
                   nullable: true
                 deadLetters:
                   type: object
                   properties:
                     maxKept:
-                      description: How many are kept, the newest. 10000 when absent.
+                      description: How many of the newest dead letters are kept. The default is 10000.
                       type: integer
                       minimum: 1
                       maximum: 10000
                       format: int64
                       nullable: true
                     ttl:
-                      description: Drop each of them so long after it died, such as 168h. When absent, only maxKept limits them.
+                      description: How long a dead letter is kept after it died, such as 168h. Without this field, only maxKept limits them.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -251,35 +251,35 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
-                  description: Which messages are kept that no worker could handle. Older ones are dropped within a minute.
+                  description: Limits for dead letters, which are messages that no worker could handle. Those beyond a limit are dropped within a minute.
                   nullable: true
                 weight:
-                  description: 'The share of this queue beside other queues of the same WorkerPool, when several have work: a queue with 3 begins three times as many tasks as one with 1. 1 when absent. Not kept by Celery pools on RabbitMQ.'
+                  description: The share of this queue when several queues of one WorkerPool have work. A queue with weight 3 starts three times as many tasks as one with weight 1. The default is 1. Celery pools on RabbitMQ ignore it.
                   type: integer
                   minimum: 1
                   maximum: 100
                   format: int64
                   nullable: true
                 canvases:
-                  description: The messages of this queue are canvases, which Celery clients send with send_task('arpeggio.run', [canvas]), and the operator makes a Workflow of each; {} is enough. No worker may take from this queue. To write it needs the right to create Workflows.
+                  description: Makes this a queue of canvases; {} is enough. Celery clients send canvases with send_task('arpeggio.run', [canvas]), and the operator creates a Workflow for each. No worker may take from this queue. To set this field, you need the right to create Workflows.
                   type: object
                   properties:
                     maxRunning:
-                      description: How many of these Workflows may run at the same time; further messages wait in the queue. 100 when absent. Those that only wait for a countdown or an eta do not count.
+                      description: How many of these Workflows may run at the same time. Further messages wait in the queue. Workflows that only wait for a countdown or an eta do not count. The default is 100.
                       type: integer
                       minimum: 1
                       maximum: 10000
                       format: int64
                       nullable: true
                     maxFinished:
-                      description: How many of these Workflows are kept after they ended; with more, the oldest are deleted before their time. 1000 when absent.
+                      description: How many of these Workflows are kept after they have ended. If there are more, the oldest are deleted early. The default is 1000.
                       type: integer
                       minimum: 0
                       maximum: 10000
                       format: int64
                       nullable: true
                     ttlAfterFinished:
-                      description: Delete each of these Workflows so long after it ended, unless the client says otherwise; 24h when absent.
+                      description: How long each of these Workflows is kept after it has ended, unless the client sets another time. The default is 24h.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -301,12 +301,12 @@ spec:
               type: object
               properties:
                 observedGeneration:
-                  description: The metadata.generation the operator last looked at; older than the current one means that status is out of date.
+                  description: The metadata.generation that the operator saw last. If the object has a newer one, status is out of date.
                   type: integer
                   minimum: 0
                   format: int64
                 conditions:
-                  description: 'Ready says whether the queue can be used: its connection works and its routes clash with no other. MessagesKept, only with RabbitMQ: whether the queue keeps its messages until a worker takes them.'
+                  description: 'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them.'
                   maxItems: 16
                   type: array
                   items:
@@ -322,24 +322,24 @@ spec:
                           - 'True'
                           - 'False'
                           - Unknown
-                        description: Whether the statement holds; Unknown while it is not decided yet.
+                        description: Whether the statement holds. Unknown means that it is not decided yet.
                       reason:
                         type: string
                         minLength: 1
                         maxLength: 1024
                         pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
-                        description: One CamelCase word for why; stable, so that scripts may compare it.
+                        description: The cause, as one CamelCase word. It is stable, so scripts can compare it.
                       message:
                         type: string
                         maxLength: 32768
-                        description: 'The same for a person: what is the case, and the way out when something is wrong.'
+                        description: The cause in a sentence, with the remedy if something is wrong.
                       lastTransitionTime:
                         type: string
                         maxLength: 64
                         format: date-time
                         description: When status last changed.
                       observedGeneration:
-                        description: The metadata.generation this was judged on; older than the current one means that it is out of date.
+                        description: The metadata.generation that this condition describes. If the object has a newer one, the condition is out of date.
                         type: integer
                         minimum: 0
                         format: int64
@@ -353,7 +353,7 @@ spec:
                   x-kubernetes-list-map-keys:
                     - type
                 queueName:
-                  description: The name on the wire that is in use.
+                  description: The name that the queue has in the broker.
                   type: string
                   maxLength: 253
                 waiting:
@@ -363,40 +363,40 @@ spec:
                   maximum: 2147483647
                   format: int64
                 held:
-                  description: Messages of workflows that are due but kept back until workers are near; they count as demand. Absent while it is not known.
+                  description: Messages of Workflows that are due, and stay in the operator until a worker can start them soon. They count towards scaling. Absent while it is not known.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 dead:
-                  description: 'Messages that will never run, and are kept with the reason: those that cannot be read, or that killed their workers again and again. Absent while it is not known.'
+                  description: 'Dead letters: messages that will never run, because they cannot be read or have killed their workers repeatedly. Each is kept with the reason. Absent while it is not known.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 inFlight:
-                  description: Messages taken by workers and not finished yet. Absent while it is not known. With RabbitMQ, those of workers outside of WorkerPools count only if the connection has the key management.
+                  description: Messages that workers have taken and not finished. Absent while it is not known. With RabbitMQ, workers outside WorkerPools count only if the connection Secret has the key management.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 scheduled:
-                  description: 'Tasks of workflows whose time has not come: they wait for their countdown, eta or the backoff of a retry. Absent while it is not known.'
+                  description: Tasks of Workflows that wait for their countdown, their eta or the backoff of a retry. Absent while it is not known.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 oldestSince:
-                  description: 'Since when the oldest waiting or held task has waited, at the latest: an operator that has just started does not know what was before. Absent when none waits, or when workers outside of WorkerPools serve the queue, since nobody counts what they take.'
+                  description: 'The oldest waiting or held task has waited since this time or longer: an operator that has just started does not know earlier times. Absent if no task waits. Also absent if workers outside WorkerPools serve the queue, because the tasks that they take are not counted.'
                   type: string
                   maxLength: 64
                   format: date-time
                 rateIn:
-                  description: How many tasks came, in a minute (5/m) or a second (12/s), over the last minute. Renewed with the other numbers, and otherwise once a minute. Absent as for oldestSince.
+                  description: How many tasks arrived, per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.
                   type: string
                   maxLength: 20
                 rateOut:
-                  description: How many tasks workers took or were withdrawn, in a minute (5/m) or a second (12/s), over the last minute. Renewed with the other numbers, and otherwise once a minute. Absent as for oldestSince.
+                  description: How many tasks were taken by workers or withdrawn, per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.
                   type: string
                   maxLength: 20
                 workers:

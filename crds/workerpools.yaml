@@ -33,7 +33,7 @@ spec:
         - name: Desired
           type: integer
           jsonPath: .status.lastDecision.replicas
-          description: Pods that were last decided on.
+          description: The number of pods in the latest scaling decision.
         - name: Ready
           type: integer
           jsonPath: .status.readyReplicas
@@ -45,11 +45,11 @@ spec:
         - name: Free
           type: integer
           jsonPath: .status.slots.free
-          description: Slots that wait for one.
+          description: Slots that wait for a task.
         - name: Why
           type: string
           jsonPath: .status.lastDecision.reason
-          description: The reason of the last decision about the number of pods.
+          description: The reason for the latest scaling decision.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -62,12 +62,12 @@ spec:
         - name: Min
           type: integer
           jsonPath: .spec.autoscaling.minReplicas
-          description: Pods that always stay.
+          description: The minimum number of pods.
           priority: 1
         - name: Max
           type: integer
           jsonPath: .spec.autoscaling.maxReplicas
-          description: Pods at most.
+          description: The maximum number of pods.
           priority: 1
         - name: Image
           type: string
@@ -88,7 +88,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: A WorkerPool is a set of like workers for some queues, on some kind of node, as many as the work asks for.
+          description: A WorkerPool runs identical worker pods for one or more TaskQueues. It chooses their kind of node, and can scale them with the work.
           required:
             - spec
           x-kubernetes-validations:
@@ -121,13 +121,13 @@ spec:
                   description: TaskQueues of this namespace whose tasks these workers run. All must use the same connection.
                 runtime:
                   default: TypeScript
-                  description: 'What runs the tasks: TypeScript is the Arpeggio worker image with task modules in TypeScript or JavaScript, Celery is your own image with a Celery app in Python, unmodified.'
+                  description: The kind of worker. TypeScript is the Arpeggio worker image with task modules in TypeScript or JavaScript. Celery is your own image with an unmodified Celery app in Python.
                   type: string
                   enum:
                     - TypeScript
                     - Celery
                 celery:
-                  description: The Celery app and how its worker runs. Only with runtime Celery, which needs it.
+                  description: The Celery app and the settings of its worker. Required with runtime Celery, and not allowed otherwise.
                   type: object
                   properties:
                     app:
@@ -140,7 +140,7 @@ spec:
                       description: The Celery app in the image, as celery -A names it, such as proj or proj.celery:app. It is imported from the working directory of the image.
                     pool:
                       default: prefork
-                      description: 'How the worker runs tasks side by side, as celery worker --pool: in processes (prefork), threads or greenlets, or one at a time (solo). gevent and eventlet must be installed in the image.'
+                      description: How the worker runs tasks in parallel, as in celery worker --pool. prefork uses processes, threads uses threads, and solo runs one task at a time. gevent and eventlet use greenlets, and must be installed in the image.
                       type: string
                       enum:
                         - prefork
@@ -149,7 +149,7 @@ spec:
                         - eventlet
                         - solo
                     command:
-                      description: The Python in which Celery is installed, and what has to stand before it, such as [/app/.venv/bin/python] or [poetry, run, python]; python when absent.
+                      description: The command that starts the Python in which Celery is installed, such as [/app/.venv/bin/python] or [poetry, run, python]. The default is python.
                       minItems: 1
                       maxItems: 16
                       type: array
@@ -159,14 +159,14 @@ spec:
                         maxLength: 1024
                       nullable: true
                     maxTasksPerChild:
-                      description: Tasks after which a process of the worker is replaced by a new one, against leaks. Only with prefork.
+                      description: Replaces a worker process after this many tasks, to limit leaks. Only with prefork.
                       type: integer
                       minimum: 1
                       maximum: 2147483647
                       format: int64
                       nullable: true
                     maxMemoryPerChild:
-                      description: Memory after which a process of the worker is replaced by a new one when its task has ended, such as 500Mi. Only with prefork.
+                      description: Replaces a worker process that uses more memory than this, such as 500Mi. The process finishes its task first. Only with prefork.
                       type: string
                       maxLength: 20
                       x-kubernetes-validations:
@@ -214,21 +214,21 @@ spec:
                       message: 'maxTasksPerChild and maxMemoryPerChild need pool: prefork, for the other pools have no processes to replace'
                   nullable: true
                 image:
-                  description: 'The image of the workers, with the task modules in /app/tasks: made FROM the Arpeggio worker image. The workerImage of the Helm chart when absent; that one must hold tasks, the plain worker image has none. With runtime Celery: any image in which your Celery app and Celery are installed.'
+                  description: The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the task modules in /app/tasks. The default is workerImage of the Helm chart. That image must then contain tasks, and the plain worker image has none. With runtime Celery, use any image in which Celery and your Celery app are installed.
                   type: string
                   minLength: 1
                   maxLength: 500
                   pattern: ^\S+$
                   nullable: true
                 imagePullPolicy:
-                  description: When nodes pull the image; Kubernetes' own rule when absent (Always for the tag latest, else IfNotPresent).
+                  description: 'When nodes pull the image. The default is that of Kubernetes: Always for the tag latest, otherwise IfNotPresent.'
                   type: string
                   enum:
                     - Always
                     - IfNotPresent
                     - Never
                 imagePullSecrets:
-                  description: Secrets of this namespace with which nodes may pull the image.
+                  description: Secrets in this namespace that nodes use to pull the image.
                   maxItems: 16
                   type: array
                   items:
@@ -247,7 +247,7 @@ spec:
                     - name
                   nullable: true
                 accelerator:
-                  description: Devices each pod gets, such as GPUs. Pods with an accelerator are replaced one after the other, since the devices are few.
+                  description: Devices each pod gets, such as GPUs. Pods with an accelerator are replaced one at a time, because devices are scarce.
                   type: object
                   properties:
                     resource:
@@ -265,14 +265,14 @@ spec:
                       maximum: 64
                       format: int64
                     perTask:
-                      description: 'Devices that each task sees, where a pod has several: each process of a Celery worker gets its own, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. Every task sees all when absent. Needs celery.pool prefork, and concurrency x perTask = count.'
+                      description: How many devices each task sees, if a pod has several. Each process of a Celery worker gets its own devices, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. By default, every task sees all devices. Needs celery.pool prefork, and concurrency x perTask = count.
                       type: integer
                       minimum: 1
                       maximum: 64
                       format: int64
                       nullable: true
                     products:
-                      description: 'Models that will do, as the node label says them: nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name, gpu.intel.com/product; for other makers <resource>.product. Any model when absent.'
+                      description: The acceptable device models, as the node label names them. The label is nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other makers it is <resource>.product. The default is any model.
                       minItems: 1
                       maxItems: 32
                       type: array
@@ -288,7 +288,7 @@ spec:
                   type: object
                   properties:
                     requests:
-                      description: 'What is reserved for each worker on its node, such as cpu: 500m and memory: 1Gi.'
+                      description: 'The resources reserved for each worker on its node, such as cpu: 500m and memory: 1Gi.'
                       type: object
                       additionalProperties:
                         anyOf:
@@ -299,7 +299,7 @@ spec:
                       maxProperties: 32
                       nullable: true
                     limits:
-                      description: What each worker may use at most.
+                      description: The maximum resources that each worker may use.
                       type: object
                       additionalProperties:
                         anyOf:
@@ -319,20 +319,20 @@ spec:
                   maxProperties: 64
                   nullable: true
                 tolerations:
-                  description: Taints of nodes that these workers bear.
+                  description: The node taints that these workers tolerate.
                   maxItems: 32
                   type: array
                   items:
                     type: object
                     properties:
                       key:
-                        description: The key of the taint; with operator Exists, absent means every taint.
+                        description: The key of the taint. With operator Exists, leave it out to match every taint.
                         type: string
                         minLength: 1
                         maxLength: 317
                         nullable: true
                       operator:
-                        description: How key and value are compared; Equal when absent.
+                        description: How key and value are compared. The default is Equal.
                         type: string
                         enum:
                           - Exists
@@ -343,20 +343,20 @@ spec:
                         maxLength: 63
                         nullable: true
                       effect:
-                        description: The effect of the taint; every effect when absent.
+                        description: The effect of the taint. The default is every effect.
                         type: string
                         enum:
                           - NoSchedule
                           - PreferNoSchedule
                           - NoExecute
                       tolerationSeconds:
-                        description: How long a NoExecute taint is borne, in seconds; for ever when absent.
+                        description: How many seconds a NoExecute taint is tolerated. The default is for ever.
                         type: integer
                         format: int64
                         nullable: true
                   nullable: true
                 podAnnotations:
-                  description: 'Annotations of the worker pods, such as prometheus.io/scrape: "true". Only those that allowedPodAnnotations of the Helm chart lists.'
+                  description: 'Annotations of the worker pods, such as prometheus.io/scrape: "true". Each must be listed in allowedPodAnnotations of the Helm chart.'
                   type: object
                   additionalProperties:
                     type: string
@@ -364,7 +364,7 @@ spec:
                   maxProperties: 32
                   nullable: true
                 serviceAccountName:
-                  description: ServiceAccount of the worker pods. Without one they run as the namespace's default and get no token.
+                  description: ServiceAccount of the worker pods. Without this field, they use the namespace's default ServiceAccount and get no token.
                   type: string
                   minLength: 1
                   maxLength: 253
@@ -385,14 +385,14 @@ spec:
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                   nullable: true
                 runAsUser:
-                  description: 'Number of the user that the worker runs as, never 0 (root): for images whose files only their own user may read. When absent: 65532 with runtime TypeScript, 1000 with Celery, and whatever the namespace assigns on OpenShift.'
+                  description: The user ID of the worker, never 0 (root). Set it for an image whose files only its own user may read. The default is 65532 with runtime TypeScript and 1000 with Celery. On OpenShift, the namespace assigns the default.
                   type: integer
                   minimum: 1
                   maximum: 2147483647
                   format: int64
                   nullable: true
                 env:
-                  description: Environment variables of the workers, beside those that the operator sets.
+                  description: Environment variables of the workers, in addition to those that the operator sets.
                   maxItems: 200
                   type: array
                   items:
@@ -405,12 +405,12 @@ spec:
                         pattern: ^[-._a-zA-Z][-._a-zA-Z0-9]*$
                         description: Name of the variable.
                       value:
-                        description: Its value; either this or valueFrom.
+                        description: The value of the variable. Set either this or valueFrom.
                         type: string
                         maxLength: 32768
                         nullable: true
                       valueFrom:
-                        description: Where the value comes from; either this or value.
+                        description: Where the value comes from. Set either this or value.
                         type: object
                         properties:
                           secretKeyRef:
@@ -477,14 +477,14 @@ spec:
                     - name
                   nullable: true
                 envFrom:
-                  description: ConfigMaps and Secrets whose keys become environment variables. What env says counts for more.
+                  description: ConfigMaps and Secrets whose keys become environment variables. A variable in env overrides them.
                   maxItems: 32
                   type: array
                   items:
                     type: object
                     properties:
                       prefix:
-                        description: What is put before each key.
+                        description: A prefix for the name of each variable.
                         type: string
                         minLength: 1
                         maxLength: 255
@@ -528,7 +528,7 @@ spec:
                         message: give exactly one of configMapRef and secretRef
                   nullable: true
                 volumes:
-                  description: 'Volumes of each worker pod, and where it finds them: models, data, files of settings.'
+                  description: The volumes of each worker pod and their mount paths, for models, data or configuration files.
                   maxItems: 32
                   type: array
                   items:
@@ -553,7 +553,7 @@ spec:
                             message: is no folder; write its whole path, such as /models
                           - rule: '!self.matches(''^/(proc|sys|etc/arpeggio)(/|$)'')'
                             message: is a folder of the system or the operator; choose another
-                        description: The folder where the worker finds the files, such as /models. A volume at /tmp or /dev/shm takes the place of the one that the operator makes.
+                        description: The folder where the worker finds the files, such as /models. A volume at /tmp or /dev/shm replaces the one that the operator adds.
                       subPath:
                         description: A folder or file within the volume, instead of the whole volume.
                         type: string
@@ -561,11 +561,11 @@ spec:
                         maxLength: 255
                         nullable: true
                       readOnly:
-                        description: Whether the worker may only read; false when absent.
+                        description: Whether the volume is read-only. The default is false.
                         type: boolean
                         nullable: true
                       persistentVolumeClaim:
-                        description: A PersistentVolumeClaim, such as one that holds models. Pods on several nodes need one that allows it.
+                        description: A PersistentVolumeClaim, such as one that holds models. If pods run on several nodes, its access mode must allow that.
                         type: object
                         properties:
                           claimName:
@@ -588,7 +588,7 @@ spec:
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             description: Name of the ConfigMap in this namespace.
                           items:
-                            description: The keys that become files; all of them when absent.
+                            description: The keys that become files. The default is all keys.
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -627,7 +627,7 @@ spec:
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             description: Name of the Secret in this namespace.
                           items:
-                            description: The keys that become files; all of them when absent.
+                            description: The keys that become files. The default is all keys.
                             minItems: 1
                             maxItems: 64
                             type: array
@@ -660,12 +660,12 @@ spec:
                         type: object
                         properties:
                           medium:
-                            description: Memory keeps the files in memory; the node's disk when absent.
+                            description: Memory keeps the files in memory. The default is the node's disk.
                             type: string
                             enum:
                               - Memory
                           sizeLimit:
-                            description: The pod is evicted when it holds more, such as 10Gi.
+                            description: A size, such as 10Gi. The pod is evicted if the folder holds more.
                             anyOf:
                               - type: integer
                               - type: string
@@ -682,7 +682,7 @@ spec:
                             maxLength: 500
                             description: The image, such as registry.example/models:3.
                           pullPolicy:
-                            description: When nodes pull it; Kubernetes' own rule when absent.
+                            description: When nodes pull the image. The default is that of Kubernetes.
                             type: string
                             enum:
                               - Always
@@ -705,7 +705,7 @@ spec:
                       message: two volumes have the same mountPath; give each a folder of its own
                   nullable: true
                 sharedMemory:
-                  description: 'Size of /dev/shm, such as 2Gi: data loaders of PyTorch need it. It counts towards the memory of the pod. When absent: 64 MB with runtime TypeScript, and as much as the pod may use with Celery.'
+                  description: The size of /dev/shm, such as 2Gi. PyTorch's data loaders need it. It counts towards the memory of the pod. The default is 64 MB with runtime TypeScript. With Celery, the default is all the memory that the pod may use.
                   anyOf:
                     - type: integer
                     - type: string
@@ -713,33 +713,33 @@ spec:
                   pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                 concurrency:
                   default: 1
-                  description: 'Tasks that one pod runs at the same time: its slots.'
+                  description: How many tasks one pod runs at the same time. This is its number of slots.
                   type: integer
                   minimum: 1
                   maximum: 1000
                   format: int64
                 prefetch:
-                  description: 'Tasks that a Celery worker takes for each slot, with the one that runs: Celery''s worker_prefetch_multiplier. More than 1 is faster with tasks of milliseconds, and lets short tasks wait behind long ones. When absent, the smallest that runs well with the Celery of the image.'
+                  description: 'Celery''s worker_prefetch_multiplier: how many tasks a Celery worker takes for each slot, including the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.'
                   type: integer
                   minimum: 1
                   maximum: 1000
                   format: int64
                   nullable: true
                 acks:
-                  description: 'When a Celery worker acknowledges a task. Late, the default: when it has ended, so that it runs again if its pod dies. Early: before it begins, so that it is lost if its pod dies, and never runs twice.'
+                  description: When a Celery worker acknowledges a task. Late, the default, acknowledges after the task has ended, so the task runs again if its pod dies. Early acknowledges before the task starts, so the task never runs twice, but is lost if its pod dies.
                   type: string
                   enum:
                     - Late
                     - Early
                 maxTasksPerChild:
-                  description: Tasks after which a thread of a TypeScript worker is replaced by a new one, against leaks. With runtime Celery, write celery.maxTasksPerChild.
+                  description: Replaces a thread of a TypeScript worker after this many tasks, to limit leaks. With runtime Celery, write celery.maxTasksPerChild.
                   type: integer
                   minimum: 1
                   maximum: 2147483647
                   format: int64
                   nullable: true
                 maxMemoryPerChild:
-                  description: Memory of its JavaScript objects and buffers after which a thread of a TypeScript worker is replaced by a new one when its task has ended, such as 500Mi. With runtime Celery, write celery.maxMemoryPerChild.
+                  description: Replaces a thread of a TypeScript worker whose JavaScript objects and buffers use more memory than this, such as 500Mi. The thread finishes its task first. With runtime Celery, write celery.maxMemoryPerChild.
                   type: string
                   maxLength: 20
                   x-kubernetes-validations:
@@ -747,12 +747,12 @@ spec:
                       message: 'is no size; write 500Mi or 2Gi. Celery''s own option counts in Ki: its 12000 is 12000Ki here'
                   nullable: true
                 autoscaling:
-                  description: Lets the operator choose the number of pods from the depth of the queues. Either this or replicas.
+                  description: Lets the operator choose the number of pods from the depth of the queues. Set either this or replicas.
                   type: object
                   properties:
                     minReplicas:
                       default: 0
-                      description: Pods that stay when there is no work; 0 lets the pool go away until work comes.
+                      description: The number of pods that stay when there is no work. With 0, the pool has no pods until work arrives.
                       type: integer
                       minimum: 0
                       maximum: 10000
@@ -761,17 +761,17 @@ spec:
                       type: integer
                       minimum: 1
                       maximum: 10000
-                      description: Pods at most, however deep the queues are.
+                      description: The maximum number of pods, however deep the queues are.
                       format: int64
                     tasksPerSlot:
                       default: 1
-                      description: 'Tasks that may wait or run for each slot before another pod is wanted: pods = tasks / (concurrency x tasksPerSlot), rounded up.'
+                      description: 'How many tasks may wait or run for each slot before another pod is added: pods = tasks / (concurrency x tasksPerSlot), rounded up.'
                       type: integer
                       minimum: 1
                       maximum: 10000
                       format: int64
                     targetWait:
-                      description: How long a task may wait for a slot, such as 30s. The operator measures how long tasks take, and computes from it the tasks for each slot. The time that a new pod needs to start comes on top. Either this or tasksPerSlot; until the first task has ended, tasksPerSlot 1 holds.
+                      description: How long a task may wait for a slot, such as 30s. The operator measures how long tasks take, and computes the tasks for each slot from that. The start of a new pod adds to the wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
@@ -783,7 +783,7 @@ spec:
                       nullable: true
                     scaleDownDelay:
                       default: 60s
-                      description: How long fewer pods must have sufficed before pods go, such as 30s or 10m; a second at least. Idle pods go, busy ones when they have finished. Going up never waits.
+                      description: How long fewer pods must have been enough before pods are removed, such as 30s or 10m. The delay is at least a second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
@@ -793,7 +793,7 @@ spec:
                       minLength: 2
                       maxLength: 32
                     idleTimeout:
-                      description: 'How long one pod stays after the last task, for pods that take minutes to start: 30m, say. As long as scaleDownDelay when absent.'
+                      description: How long one pod stays after the last task, such as 30m. Use it for pods that take minutes to start. The default is the value of scaleDownDelay.
                       x-kubernetes-validations:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
@@ -812,17 +812,17 @@ spec:
                       message: 'give either targetWait or tasksPerSlot: with targetWait, the operator computes the tasks for each slot'
                   nullable: true
                 replicas:
-                  description: A fixed number of pods, also set by kubectl scale; 1 when neither this nor autoscaling is given. When it is lowered, idle pods go first.
+                  description: A fixed number of pods. kubectl scale sets this field. Without replicas and autoscaling, the pool has 1 pod. When the number is lowered, idle pods are removed first.
                   type: integer
                   minimum: 0
                   maximum: 10000
                   format: int64
                 paused:
-                  description: The pods take no more tasks while this is true, finish those that they run, and go. Other pools get the work.
+                  description: If true, the pods take no more tasks, finish their running tasks, and are removed. Other pools get the work.
                   type: boolean
                   nullable: true
                 preference:
-                  description: 'Which pool gets the work of a queue that several pools serve: the one with the highest number, up to its largest size, then the next. The next one also takes over when a pool cannot run its pods. 0 when absent.'
+                  description: The rank of this pool among pools that serve the same queue. The pool with the highest number gets the work, up to its maximum size, and the next pool gets the rest. The next pool also takes over when a pool cannot run its pods. The default is 0.
                   type: integer
                   minimum: 0
                   maximum: 1000
@@ -830,7 +830,7 @@ spec:
                   nullable: true
                 drainTimeout:
                   default: 1h
-                  description: How long a pod that is asked to stop may finish the tasks it runs, such as 30s or 2h; what is unfinished then goes back to its queue.
+                  description: How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, unfinished tasks go back to their queues.
                   x-kubernetes-validations:
                     - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                       message: is no duration; write 90s, 10m or 1h30m
@@ -866,17 +866,17 @@ spec:
                   message: 'leave CELERY_BROKER_URL, CELERY_BROKER_READ_URL, CELERY_BROKER_WRITE_URL, CELERY_RESULT_BACKEND out of env: the operator sets them from the connection of the queues'
                 - rule: self.runtime != 'Celery' || !has(self.env) || self.env.all(each, each.name != 'REMAP_SIGTERM')
                   message: 'leave REMAP_SIGTERM out of env: tasks would be lost whenever a pod stops'
-              description: Workers for some queues, on some kind of node.
+              description: The workers, their queues and their kind of node.
             status:
               type: object
               properties:
                 observedGeneration:
-                  description: The metadata.generation the operator last looked at; older than the current one means that status is out of date.
+                  description: The metadata.generation that the operator saw last. If the object has a newer one, status is out of date.
                   type: integer
                   minimum: 0
                   format: int64
                 conditions:
-                  description: 'Ready: the pool does what its spec says. ScalingLimited: more pods are wanted than maxReplicas allows. PodsSchedulable: every pod found a node. SettingsSafe, with runtime Celery: no setting of the app loses, doubles or hides work.'
+                  description: 'Ready: the pool does what its spec says. ScalingLimited: the work needs more pods than maxReplicas allows. PodsSchedulable: every pod found a node. SettingsSafe, with runtime Celery: no setting of the app loses, repeats or hides work.'
                   maxItems: 16
                   type: array
                   items:
@@ -892,24 +892,24 @@ spec:
                           - 'True'
                           - 'False'
                           - Unknown
-                        description: Whether the statement holds; Unknown while it is not decided yet.
+                        description: Whether the statement holds. Unknown means that it is not decided yet.
                       reason:
                         type: string
                         minLength: 1
                         maxLength: 1024
                         pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
-                        description: One CamelCase word for why; stable, so that scripts may compare it.
+                        description: The cause, as one CamelCase word. It is stable, so scripts can compare it.
                       message:
                         type: string
                         maxLength: 32768
-                        description: 'The same for a person: what is the case, and the way out when something is wrong.'
+                        description: The cause in a sentence, with the remedy if something is wrong.
                       lastTransitionTime:
                         type: string
                         maxLength: 64
                         format: date-time
                         description: When status last changed.
                       observedGeneration:
-                        description: The metadata.generation this was judged on; older than the current one means that it is out of date.
+                        description: The metadata.generation that this condition describes. If the object has a newer one, the condition is out of date.
                         type: integer
                         minimum: 0
                         format: int64
@@ -923,7 +923,7 @@ spec:
                   x-kubernetes-list-map-keys:
                     - type
                 selector:
-                  description: Label selector of the pods of this pool, as kubectl scale and autoscalers need it.
+                  description: The label selector for the pods of this pool. kubectl scale and autoscalers need it.
                   type: string
                   maxLength: 2048
                 replicas:
@@ -939,7 +939,7 @@ spec:
                   maximum: 2147483647
                   format: int64
                 slots:
-                  description: Places for running tasks, over all pods. Absent while it is not known.
+                  description: The slots of all pods. A slot runs one task at a time. Absent while it is not known.
                   type: object
                   properties:
                     busy:
@@ -952,13 +952,13 @@ spec:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Slots that wait for one.
+                      description: Slots that wait for a task.
                       format: int64
                   required:
                     - busy
                     - free
                 deviceTime:
-                  description: For how long GPUs and other devices of the accelerator were busy and idle.
+                  description: How long the GPUs or other devices of the accelerator were busy and idle.
                   type: object
                   properties:
                     busySeconds:
@@ -971,7 +971,7 @@ spec:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Seconds in which devices were reserved and no task ran. A pod that starts is idle.
+                      description: Seconds in which devices were reserved and no task ran. A starting pod counts as idle.
                       format: int64
                     unknownSeconds:
                       type: integer
@@ -983,12 +983,12 @@ spec:
                       type: string
                       maxLength: 64
                       format: date-time
-                      description: From when on the seconds were counted.
+                      description: The start of the counted period.
                     until:
                       type: string
                       maxLength: 64
                       format: date-time
-                      description: Until when. It is written every five minutes, and when the last pod has gone.
+                      description: The end of the counted period. The numbers are written every five minutes, and when the last pod is gone.
                   required:
                     - busySeconds
                     - idleSeconds
@@ -996,7 +996,7 @@ spec:
                     - since
                     - until
                 lastDecision:
-                  description: The latest decision about the number of pods, with what it was made from.
+                  description: The latest decision about the number of pods, with its inputs.
                   type: object
                   properties:
                     replicas:
@@ -1008,7 +1008,7 @@ spec:
                     reason:
                       type: string
                       maxLength: 64
-                      description: One CamelCase word for why.
+                      description: The cause of the decision, as one CamelCase word.
                     at:
                       type: string
                       maxLength: 64
@@ -1028,7 +1028,7 @@ spec:
                           maximum: 2147483647
                           format: int64
                         held:
-                          description: Messages of workflows that were due and kept back until workers are near. Absent when it was not known.
+                          description: Messages of Workflows that were due, and stayed in the operator until a worker could start them soon. Absent when it was not known.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
@@ -1046,13 +1046,13 @@ spec:
                           maximum: 2147483647
                           format: int64
                         tasksPerSlot:
-                          description: Tasks for each slot before another pod is wanted. With targetWait, the number that was computed.
+                          description: How many tasks each slot may have before another pod is added. With targetWait, the operator computed this number.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
                           format: int64
                         targetWait:
-                          description: How long a task may wait, if the spec says it.
+                          description: How long a task may wait, if the spec sets targetWait.
                           type: string
                           maxLength: 32
                         taskTime:
@@ -1060,24 +1060,24 @@ spec:
                           type: string
                           maxLength: 32
                         currentReplicas:
-                          description: Pods asked for before this decision.
+                          description: The number of pods requested before this decision.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
                           format: int64
                         minReplicas:
-                          description: The lower bound that held.
+                          description: The minimum number of pods at that time.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
                           format: int64
                         maxReplicas:
-                          description: The upper bound that held.
+                          description: The maximum number of pods at that time.
                           type: integer
                           minimum: 0
                           maximum: 2147483647
                           format: int64
-                      description: Everything the decision was made from.
+                      description: All inputs of the decision.
                   required:
                     - replicas
                     - reason
@@ -1099,7 +1099,7 @@ spec:
                       reason:
                         type: string
                         maxLength: 64
-                        description: One CamelCase word for why.
+                        description: The cause of the decision, as one CamelCase word.
                       at:
                         type: string
                         maxLength: 64

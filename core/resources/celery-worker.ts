@@ -60,7 +60,7 @@ export const celeryWorkerSchema = z
       .enum(['prefork', 'threads', 'gevent', 'eventlet', 'solo'])
       .default('prefork')
       .describe(
-        'How the worker runs tasks side by side, as celery worker --pool: in processes (prefork), threads or greenlets, or one at a time (solo). gevent and eventlet must be installed in the image.',
+        'How the worker runs tasks in parallel, as in celery worker --pool. prefork uses processes, threads uses threads, and solo runs one task at a time. gevent and eventlet use greenlets, and must be installed in the image.',
       ),
     command: z
       .array(z.string().min(1).max(1024))
@@ -68,17 +68,15 @@ export const celeryWorkerSchema = z
       .max(16)
       .exactOptional()
       .describe(
-        'The Python in which Celery is installed, and what has to stand before it, such as [/app/.venv/bin/python] or [poetry, run, python]; python when absent.',
+        'The command that starts the Python in which Celery is installed, such as [/app/.venv/bin/python] or [poetry, run, python]. The default is python.',
       ),
     maxTasksPerChild: maxTasks()
       .exactOptional()
-      .describe(
-        'Tasks after which a process of the worker is replaced by a new one, against leaks. Only with prefork.',
-      ),
+      .describe('Replaces a worker process after this many tasks, to limit leaks. Only with prefork.'),
     maxMemoryPerChild: maxMemory()
       .exactOptional()
       .describe(
-        'Memory after which a process of the worker is replaced by a new one when its task has ended, such as 500Mi. Only with prefork.',
+        'Replaces a worker process that uses more memory than this, such as 500Mi. The process finishes its task first. Only with prefork.',
       ),
     args: z
       .array(z.string().min(1).max(1024))

@@ -29,11 +29,11 @@ export const threadLimits = {
   maxTasksPerChild: maxTasks()
     .exactOptional()
     .describe(
-      'Tasks after which a thread of a TypeScript worker is replaced by a new one, against leaks. With runtime Celery, write celery.maxTasksPerChild.',
+      'Replaces a thread of a TypeScript worker after this many tasks, to limit leaks. With runtime Celery, write celery.maxTasksPerChild.',
     ),
   maxMemoryPerChild: maxMemory()
     .exactOptional()
     .describe(
-      'Memory of its JavaScript objects and buffers after which a thread of a TypeScript worker is replaced by a new one when its task has ended, such as 500Mi. With runtime Celery, write celery.maxMemoryPerChild.',
+      'Replaces a thread of a TypeScript worker whose JavaScript objects and buffers use more memory than this, such as 500Mi. The thread finishes its task first. With runtime Celery, write celery.maxMemoryPerChild.',
     ),
 } as const;

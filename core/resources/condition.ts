@@ -9,24 +9,23 @@ const conditionSchema = z.strictObject({
     .describe('The statement this condition makes about the object, such as Ready or Succeeded.'),
   status: z
     .enum(['True', 'False', 'Unknown'])
-    .describe('Whether the statement holds; Unknown while it is not decided yet.'),
+    .describe('Whether the statement holds. Unknown means that it is not decided yet.'),
   reason: z
     .string()
     .min(1)
     .max(1024)
     .regex(/^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$/)
-    .describe('One CamelCase word for why; stable, so that scripts may compare it.'),
-  message: z
-    .string()
-    .max(32_768)
-    .describe('The same for a person: what is the case, and the way out when something is wrong.'),
+    .describe('The cause, as one CamelCase word. It is stable, so scripts can compare it.'),
+  message: z.string().max(32_768).describe('The cause in a sentence, with the remedy if something is wrong.'),
   lastTransitionTime: timestamp().describe('When status last changed.'),
   observedGeneration: z
     .number()
     .int()
     .min(0)
     .exactOptional()
-    .describe('The metadata.generation this was judged on; older than the current one means that it is out of date.'),
+    .describe(
+      'The metadata.generation that this condition describes. If the object has a newer one, the condition is out of date.',
+    ),
 });
 
 export type Condition = Readonly<z.output<typeof conditionSchema>>;
@@ -48,5 +47,5 @@ export const observedGeneration = () =>
     .min(0)
     .exactOptional()
     .describe(
-      'The metadata.generation the operator last looked at; older than the current one means that status is out of date.',
+      'The metadata.generation that the operator saw last. If the object has a newer one, status is out of date.',
     );

@@ -10,9 +10,13 @@ export const deadLettersSchema = z
       .min(1)
       .max(limits.deadLetters)
       .exactOptional()
-      .describe(`How many are kept, the newest. ${limits.deadLetters} when absent.`),
+      .describe(`How many of the newest dead letters are kept. The default is ${limits.deadLetters}.`),
     ttl: positiveSpan()
       .exactOptional()
-      .describe('Drop each of them so long after it died, such as 168h. When absent, only maxKept limits them.'),
+      .describe(
+        'How long a dead letter is kept after it died, such as 168h. Without this field, only maxKept limits them.',
+      ),
   })
-  .describe('Which messages are kept that no worker could handle. Older ones are dropped within a minute.');
+  .describe(
+    'Limits for dead letters, which are messages that no worker could handle. Those beyond a limit are dropped within a minute.',
+  );

@@ -4,12 +4,16 @@ import { count, timestamp } from './leaf.ts';
 /** What a WorkerPool with an accelerator shows of the time of its devices. */
 export const deviceTimeSchema = z.strictObject({
   busySeconds: count().describe('Seconds in which a task ran, added up over all devices.'),
-  idleSeconds: count().describe('Seconds in which devices were reserved and no task ran. A pod that starts is idle.'),
+  idleSeconds: count().describe(
+    'Seconds in which devices were reserved and no task ran. A starting pod counts as idle.',
+  ),
   unknownSeconds: count().describe(
     'Seconds in which devices were reserved and no operator watched, or the broker did not answer.',
   ),
-  since: timestamp().describe('From when on the seconds were counted.'),
-  until: timestamp().describe('Until when. It is written every five minutes, and when the last pod has gone.'),
+  since: timestamp().describe('The start of the counted period.'),
+  until: timestamp().describe(
+    'The end of the counted period. The numbers are written every five minutes, and when the last pod is gone.',
+  ),
 });
 
 export type DeviceTime = z.output<typeof deviceTimeSchema>;

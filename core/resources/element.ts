@@ -60,7 +60,7 @@ export const stepFields = {
   name: elementName()
     .exactOptional()
     .describe(
-      'A name, unique in the workflow: {$result: name} in args and kwargs of later tasks stands for the result, and when can speak of steps.name.',
+      'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} stands for the result of this element. A when condition can use steps.name.',
     ),
   when: z
     .string('must be text')
@@ -68,12 +68,14 @@ export const stepFields = {
     .max(limits.conditionCharacters, `is longer than ${limits.conditionCharacters} characters`)
     .exactOptional()
     .describe(
-      'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.',
+      'A condition in CEL. It can use result, steps.NAME.result, steps.NAME.state and run. If it is false, the element is passed over, and its input becomes its result.',
     ),
   onFailure: z
     .enum(failurePolicies, 'must be Fail or Continue')
     .exactOptional()
-    .describe('Continue: when this failed, go on as if it had returned null. Fail when absent.'),
+    .describe(
+      'What happens if this element fails. With Continue, the Workflow goes on as if the element had returned null. The default is Fail.',
+    ),
 } as const;
 
 const handlers = () => z.array(signatureSchema).max(handlersMax).exactOptional();
@@ -83,13 +85,15 @@ export const elementLeaves = {
   ...stepFields,
   task: taskName()
     .exactOptional()
-    .describe('A single task: its name, exactly as the workers registered it. The fields of a task go with it.'),
+    .describe(
+      'The name of a single task. Write it exactly as the workers registered it. The other fields of the task stand beside it.',
+    ),
   ...taskFields,
   link: handlers().describe(
-    'Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.',
+    'Callbacks, as Celery link. These tasks get the result when this element has succeeded. They do not change that result.',
   ),
   linkError: handlers().describe(
-    'Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.',
+    'Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed.',
   ),
 } as const;
 
@@ -104,7 +108,7 @@ export const elementSchema = z.strictObject({
       .max(chainMax)
       .exactOptional()
       .describe(
-        'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.',
+        'Elements that run one after the other. Each gets the result of the one before, and the chain returns the last result. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.',
       );
   },
   get group(): ElementList {
@@ -113,33 +117,33 @@ export const elementSchema = z.strictObject({
       .max(groupMax)
       .exactOptional()
       .describe(
-        'Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.',
+        'Elements that run in parallel. Each gets the same input. The group returns the list of their results, in the order written here. An empty group returns an empty list.',
       );
   },
   get chord(): z.ZodExactOptional<z.ZodType<Chord>> {
     return z
       .strictObject({
         get header(): z.ZodType<readonly Element[]> {
-          return z.array(elementSchema).max(groupMax).describe('Elements that run side by side, as in a group.');
+          return z.array(elementSchema).max(groupMax).describe('Elements that run in parallel, as in a group.');
         },
         get body(): z.ZodType<Element> {
           return z
             .lazy(() => elementSchema)
             .describe(
-              'The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.',
+              'The element that runs when every element of the header has succeeded. It gets the list of their results, in the order of the header.',
             );
         },
       })
       .exactOptional()
       .describe(
-        'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.',
+        'A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.',
       );
   },
   get map(): z.ZodExactOptional<z.ZodType<MapSpec>> {
     return mapSchema
       .exactOptional()
       .describe(
-        'One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.',
+        'Runs a task or an element for every item of a list. The map returns the list of results, in the order of the items.',
       ) as never;
   },
 });
@@ -151,6 +155,6 @@ const mapSchema = z.strictObject({
     return z
       .lazy(() => elementSchema)
       .exactOptional()
-      .describe('Instead of task: an element, a chain say, that is run for every item, with the item as its input.');
+      .describe('Instead of task: an element to run for every item, such as a chain. It gets the item as its input.');
   },
 });

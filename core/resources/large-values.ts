@@ -9,10 +9,10 @@ export const largeValuesSchema = z
       .string()
       .max(8)
       .regex(sizeShape, 'is no size; write 256Ki or 1Mi')
-      .describe('The largest result that still travels through Redis itself: 256Ki, 1Mi.'),
+      .describe('The size of the largest result that still goes through Redis, such as 256Ki or 1Mi.'),
   })
   .describe(
-    "Results of this queue's tasks that are larger go to the object store or the volume that the connection names as values, and travel as a reference. The tasks that get them see the values. Without either this has no effect.",
+    "Stores large results of this queue's tasks in the object store or on the volume that the connection names in its key values. Only a reference is sent on, but the receiving task sees the value. This field has no effect if the connection names neither.",
   );
 
 const unitBytes: Readonly<Record<string, number>> = { Ki: 1024, Mi: 1024 ** 2 };

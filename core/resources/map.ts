@@ -31,29 +31,35 @@ const anyJson = () => z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields':
 export const mapLeaves = {
   task: taskName()
     .exactOptional()
-    .describe('The task to call for every item, with its own fields beside it: the item comes first, then args.'),
+    .describe(
+      'The task to call for every item. It gets the item first, then args. The other fields of the task stand beside it.',
+    ),
   ...itemTaskFields,
   args: itemTaskFields.args.describe('Positional arguments after the item: any JSON.'),
   over: z
     .array(anyJson(), 'must be a list')
     .max(limits.mapItems, `has more than ${limits.mapItems} entries; let a task return the list instead`)
     .exactOptional()
-    .describe('The items, any JSON. Without over and range the items are the result of the step before, a list.'),
+    .describe(
+      'The items: any JSON. Without over and range, the items are the result of the previous step, which must be a list.',
+    ),
   range: z
     .unknown()
     .meta({ 'x-kubernetes-preserve-unknown-fields': true })
     .exactOptional()
-    .describe('Integers as items: {start, stop, step} as in Python, start 0 and step 1 unless given; or stop alone.'),
+    .describe(
+      "Integers as items, like Python's range. Write {start, stop, step}, or only the number for stop. By default, start is 0 and step is 1.",
+    ),
   unpack: z
     .boolean('must be true or false')
     .exactOptional()
-    .describe("When true every item is a list, and its entries are the arguments: Celery's starmap."),
+    .describe("Celery's starmap. If true, every item is a list, and its entries are the arguments."),
   chunk: z
     .int('must be an integer')
     .min(1, 'must be 1 or more')
     .max(limits.mapItems, `may be ${limits.mapItems} at most`)
     .exactOptional()
     .describe(
-      'Send so many items with one message, which one worker runs in turn; with task only, without args, kwargs.',
+      'The number of items in one message. One worker runs them one after the other. It needs task, and cannot be combined with args or kwargs.',
     ),
 } as const;

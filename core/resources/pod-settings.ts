@@ -27,7 +27,7 @@ const acceleratorSchema = z.strictObject({
     .max(64)
     .exactOptional()
     .describe(
-      'Devices that each task sees, where a pod has several: each process of a Celery worker gets its own, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. Every task sees all when absent. Needs celery.pool prefork, and concurrency x perTask = count.',
+      'How many devices each task sees, if a pod has several. Each process of a Celery worker gets its own devices, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. By default, every task sees all devices. Needs celery.pool prefork, and concurrency x perTask = count.',
     ),
   products: z
     .array(z.string().min(1).max(63))
@@ -36,30 +36,35 @@ const acceleratorSchema = z.strictObject({
     .meta({ 'x-kubernetes-list-type': 'set' })
     .exactOptional()
     .describe(
-      'Models that will do, as the node label says them: nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name, gpu.intel.com/product; for other makers <resource>.product. Any model when absent.',
+      'The acceptable device models, as the node label names them. The label is nvidia.com/gpu.product, nvidia.com/mig-1g.5gb.product, amd.com/gpu.product-name or gpu.intel.com/product. For other makers it is <resource>.product. The default is any model.',
     ),
 });
 
 const resourcesSchema = z.strictObject({
   requests: quantities()
     .exactOptional()
-    .describe('What is reserved for each worker on its node, such as cpu: 500m and memory: 1Gi.'),
-  limits: quantities().exactOptional().describe('What each worker may use at most.'),
+    .describe('The resources reserved for each worker on its node, such as cpu: 500m and memory: 1Gi.'),
+  limits: quantities().exactOptional().describe('The maximum resources that each worker may use.'),
 });
 
 const tolerationSchema = z.strictObject({
-  key: labelKey().exactOptional().describe('The key of the taint; with operator Exists, absent means every taint.'),
-  operator: z.enum(['Exists', 'Equal']).exactOptional().describe('How key and value are compared; Equal when absent.'),
+  key: labelKey()
+    .exactOptional()
+    .describe('The key of the taint. With operator Exists, leave it out to match every taint.'),
+  operator: z
+    .enum(['Exists', 'Equal'])
+    .exactOptional()
+    .describe('How key and value are compared. The default is Equal.'),
   value: labelValue().exactOptional().describe('The value of the taint; only with Equal.'),
   effect: z
     .enum(['NoSchedule', 'PreferNoSchedule', 'NoExecute'])
     .exactOptional()
-    .describe('The effect of the taint; every effect when absent.'),
+    .describe('The effect of the taint. The default is every effect.'),
   tolerationSeconds: z
     .number()
     .int()
     .exactOptional()
-    .describe('How long a NoExecute taint is borne, in seconds; for ever when absent.'),
+    .describe('How many seconds a NoExecute taint is tolerated. The default is for ever.'),
 });
 
 const keyReference = (what: string) =>
@@ -88,7 +93,7 @@ const environmentVariableSchema = z
         'is no name of a variable: letters, digits, -, _ and . only, and no digit at the front',
       )
       .describe('Name of the variable.'),
-    value: z.string().max(32_768).exactOptional().describe('Its value; either this or valueFrom.'),
+    value: z.string().max(32_768).exactOptional().describe('The value of the variable. Set either this or valueFrom.'),
     valueFrom: z
       .strictObject({
         secretKeyRef: keyReference('Secret')
@@ -107,7 +112,7 @@ const environmentVariableSchema = z
         ],
       })
       .exactOptional()
-      .describe('Where the value comes from; either this or value.'),
+      .describe('Where the value comes from. Set either this or value.'),
   })
   .meta({
     'x-kubernetes-validations': [
@@ -128,13 +133,13 @@ export const podSettings = {
     .regex(/^\S+$/, 'is no image: it may not hold blanks')
     .exactOptional()
     .describe(
-      'The image of the workers, with the task modules in /app/tasks: made FROM the Arpeggio worker image. The workerImage of the Helm chart when absent; that one must hold tasks, the plain worker image has none. With runtime Celery: any image in which your Celery app and Celery are installed.',
+      'The image of the workers. With runtime TypeScript, build it FROM the Arpeggio worker image, with the task modules in /app/tasks. The default is workerImage of the Helm chart. That image must then contain tasks, and the plain worker image has none. With runtime Celery, use any image in which Celery and your Celery app are installed.',
     ),
   imagePullPolicy: z
     .enum(['Always', 'IfNotPresent', 'Never'])
     .exactOptional()
     .describe(
-      "When nodes pull the image; Kubernetes' own rule when absent (Always for the tag latest, else IfNotPresent).",
+      'When nodes pull the image. The default is that of Kubernetes: Always for the tag latest, otherwise IfNotPresent.',
     ),
   imagePullSecrets: z
     .array(
@@ -145,11 +150,11 @@ export const podSettings = {
     .max(16)
     .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] })
     .exactOptional()
-    .describe('Secrets of this namespace with which nodes may pull the image.'),
+    .describe('Secrets in this namespace that nodes use to pull the image.'),
   accelerator: acceleratorSchema
     .exactOptional()
     .describe(
-      'Devices each pod gets, such as GPUs. Pods with an accelerator are replaced one after the other, since the devices are few.',
+      'Devices each pod gets, such as GPUs. Pods with an accelerator are replaced one at a time, because devices are scarce.',
     ),
   resources: resourcesSchema.exactOptional().describe('CPU, memory and other resources of each worker pod.'),
   nodeSelector: z
@@ -157,17 +162,23 @@ export const podSettings = {
     .meta({ maxProperties: 64 })
     .exactOptional()
     .describe('Labels that a node must carry to run these workers.'),
-  tolerations: z.array(tolerationSchema).max(32).exactOptional().describe('Taints of nodes that these workers bear.'),
+  tolerations: z
+    .array(tolerationSchema)
+    .max(32)
+    .exactOptional()
+    .describe('The node taints that these workers tolerate.'),
   podAnnotations: z
     .record(labelKey(), z.string().max(4096))
     .meta({ maxProperties: 32 })
     .exactOptional()
     .describe(
-      'Annotations of the worker pods, such as prometheus.io/scrape: "true". Only those that allowedPodAnnotations of the Helm chart lists.',
+      'Annotations of the worker pods, such as prometheus.io/scrape: "true". Each must be listed in allowedPodAnnotations of the Helm chart.',
     ),
   serviceAccountName: objectName()
     .exactOptional()
-    .describe("ServiceAccount of the worker pods. Without one they run as the namespace's default and get no token."),
+    .describe(
+      "ServiceAccount of the worker pods. Without this field, they use the namespace's default ServiceAccount and get no token.",
+    ),
   priorityClassName: objectName().exactOptional().describe('PriorityClass of the worker pods.'),
   runtimeClassName: objectName().exactOptional().describe('RuntimeClass of the worker pods, such as nvidia or gvisor.'),
   runAsUser: z
@@ -177,23 +188,23 @@ export const podSettings = {
     .max(2_147_483_647)
     .exactOptional()
     .describe(
-      'Number of the user that the worker runs as, never 0 (root): for images whose files only their own user may read. When absent: 65532 with runtime TypeScript, 1000 with Celery, and whatever the namespace assigns on OpenShift.',
+      'The user ID of the worker, never 0 (root). Set it for an image whose files only its own user may read. The default is 65532 with runtime TypeScript and 1000 with Celery. On OpenShift, the namespace assigns the default.',
     ),
   env: z
     .array(environmentVariableSchema)
     .max(200)
     .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['name'] })
     .exactOptional()
-    .describe('Environment variables of the workers, beside those that the operator sets.'),
+    .describe('Environment variables of the workers, in addition to those that the operator sets.'),
   envFrom: environmentSourcesSchema
     .exactOptional()
-    .describe('ConfigMaps and Secrets whose keys become environment variables. What env says counts for more.'),
+    .describe('ConfigMaps and Secrets whose keys become environment variables. A variable in env overrides them.'),
   volumes: volumesSchema
     .exactOptional()
-    .describe('Volumes of each worker pod, and where it finds them: models, data, files of settings.'),
+    .describe('The volumes of each worker pod and their mount paths, for models, data or configuration files.'),
   sharedMemory: quantity()
     .exactOptional()
     .describe(
-      'Size of /dev/shm, such as 2Gi: data loaders of PyTorch need it. It counts towards the memory of the pod. When absent: 64 MB with runtime TypeScript, and as much as the pod may use with Celery.',
+      "The size of /dev/shm, such as 2Gi. PyTorch's data loaders need it. It counts towards the memory of the pod. The default is 64 MB with runtime TypeScript. With Celery, the default is all the memory that the pod may use.",
     ),
 } as const;

@@ -13,7 +13,7 @@ const filesSchema = z
   .min(1)
   .max(64)
   .exactOptional()
-  .describe('The keys that become files; all of them when absent.');
+  .describe('The keys that become files. The default is all keys.');
 
 const optional = (what: string) =>
   z.boolean().exactOptional().describe(`Whether the worker may start when the ${what} is missing.`);
@@ -22,7 +22,9 @@ const sources = {
   persistentVolumeClaim: z
     .strictObject({ claimName: objectName().describe('Name of the claim in this namespace.') })
     .exactOptional()
-    .describe('A PersistentVolumeClaim, such as one that holds models. Pods on several nodes need one that allows it.'),
+    .describe(
+      'A PersistentVolumeClaim, such as one that holds models. If pods run on several nodes, its access mode must allow that.',
+    ),
   configMap: z
     .strictObject({
       name: objectName().describe('Name of the ConfigMap in this namespace.'),
@@ -44,8 +46,10 @@ const sources = {
       medium: z
         .enum(['Memory'])
         .exactOptional()
-        .describe("Memory keeps the files in memory; the node's disk when absent."),
-      sizeLimit: quantity().exactOptional().describe('The pod is evicted when it holds more, such as 10Gi.'),
+        .describe("Memory keeps the files in memory. The default is the node's disk."),
+      sizeLimit: quantity()
+        .exactOptional()
+        .describe('A size, such as 10Gi. The pod is evicted if the folder holds more.'),
     })
     .exactOptional()
     .describe('An empty folder that lives as long as the pod; write {} for one on disk.'),
@@ -55,7 +59,7 @@ const sources = {
       pullPolicy: z
         .enum(['Always', 'IfNotPresent', 'Never'])
         .exactOptional()
-        .describe("When nodes pull it; Kubernetes' own rule when absent."),
+        .describe('When nodes pull the image. The default is that of Kubernetes.'),
     })
     .exactOptional()
     .describe('The files of an image, read only. Only on clusters with the feature ImageVolume.'),
@@ -99,7 +103,7 @@ const volumeSchema = z
         ],
       })
       .describe(
-        'The folder where the worker finds the files, such as /models. A volume at /tmp or /dev/shm takes the place of the one that the operator makes.',
+        'The folder where the worker finds the files, such as /models. A volume at /tmp or /dev/shm replaces the one that the operator adds.',
       ),
     subPath: z
       .string()
@@ -107,7 +111,7 @@ const volumeSchema = z
       .max(255)
       .exactOptional()
       .describe('A folder or file within the volume, instead of the whole volume.'),
-    readOnly: z.boolean().exactOptional().describe('Whether the worker may only read; false when absent.'),
+    readOnly: z.boolean().exactOptional().describe('Whether the volume is read-only. The default is false.'),
     ...sources,
   })
   .meta({
@@ -146,7 +150,7 @@ export const environmentSourcesSchema = z
   .array(
     z
       .strictObject({
-        prefix: z.string().min(1).max(255).exactOptional().describe('What is put before each key.'),
+        prefix: z.string().min(1).max(255).exactOptional().describe('A prefix for the name of each variable.'),
         configMapRef: sourceOfVariables('ConfigMap'),
         secretRef: sourceOfVariables('Secret'),
       })

@@ -16,16 +16,18 @@ export const retrySchema = z.strictObject(
       .min(0, 'must be 0 or more')
       .max(1000, 'may be 1000 at most')
       .exactOptional()
-      .describe('Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.'),
+      .describe(
+        'The number of attempts after the first one. The default is 3. Attempts that were lost with their worker are counted separately.',
+      ),
     backoff: span()
       .exactOptional()
-      .describe('The wait before the first retry, doubled for each further one; 1s when absent.'),
-    maxBackoff: positiveSpan().exactOptional().describe('The longest wait between two attempts; 10m when absent.'),
+      .describe('The wait before the first retry. It doubles for each further retry. The default is 1s.'),
+    maxBackoff: positiveSpan().exactOptional().describe('The longest wait between two attempts. The default is 10m.'),
     jitter: z
       .boolean('must be true or false')
       .exactOptional()
       .describe(
-        'Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.',
+        'Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.',
       ),
     // Not named `on`: YAML 1.1, which kubectl reads, takes that word for true.
     for: z
@@ -34,7 +36,7 @@ export const retrySchema = z.strictObject(
       .max(64, 'has more than 64 entries')
       .exactOptional()
       .describe(
-        'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.',
+        'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For your own classes, Celery workers report only the exact class, not its base classes.',
       ),
     when: z
       .string('must be text')
@@ -42,18 +44,18 @@ export const retrySchema = z.strictObject(
       .max(limits.conditionCharacters, `is longer than ${limits.conditionCharacters} characters`)
       .exactOptional()
       .describe(
-        'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.',
+        'A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is evaluated after the field for.',
       ),
     escalateTo: objectName()
       .exactOptional()
       .describe(
-        'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.',
+        'The TaskQueue for retries, such as one whose workers have more memory. It must be in this namespace. A task that killed its worker goes there at once.',
       ),
     onLost: z
       .enum(['Retry', 'Fail'], 'must be Retry or Fail')
       .exactOptional()
       .describe(
-        'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.',
+        'What happens if the task is lost with its worker. Retry, the default, runs it again up to 3 times. Use Fail for a task that must not run twice.',
       ),
   },
   'must be an object',

@@ -3,7 +3,7 @@ import { count, timestamp } from './leaf.ts';
 
 export const scalingDecisionSchema = z.strictObject({
   replicas: count().describe('The number of pods that was decided on.'),
-  reason: z.string().max(64).describe('One CamelCase word for why.'),
+  reason: z.string().max(64).describe('The cause of the decision, as one CamelCase word.'),
   at: timestamp().describe('When it was decided.'),
   message: z
     .string()
@@ -16,24 +16,26 @@ export const scalingDecisionSchema = z.strictObject({
       held: count()
         .exactOptional()
         .describe(
-          'Messages of workflows that were due and kept back until workers are near. Absent when it was not known.',
+          'Messages of Workflows that were due, and stayed in the operator until a worker could start them soon. Absent when it was not known.',
         ),
       inFlight: count().exactOptional().describe('Messages taken and not finished. Absent when it was not known.'),
       slotsPerReplica: count().exactOptional().describe('Slots of one pod.'),
       tasksPerSlot: count()
         .exactOptional()
-        .describe('Tasks for each slot before another pod is wanted. With targetWait, the number that was computed.'),
-      targetWait: z.string().max(32).exactOptional().describe('How long a task may wait, if the spec says it.'),
+        .describe(
+          'How many tasks each slot may have before another pod is added. With targetWait, the operator computed this number.',
+        ),
+      targetWait: z.string().max(32).exactOptional().describe('How long a task may wait, if the spec sets targetWait.'),
       taskTime: z
         .string()
         .max(32)
         .exactOptional()
         .describe('How long a task takes on average, such as 1.5s. Only with targetWait, and absent while unknown.'),
-      currentReplicas: count().exactOptional().describe('Pods asked for before this decision.'),
-      minReplicas: count().exactOptional().describe('The lower bound that held.'),
-      maxReplicas: count().exactOptional().describe('The upper bound that held.'),
+      currentReplicas: count().exactOptional().describe('The number of pods requested before this decision.'),
+      minReplicas: count().exactOptional().describe('The minimum number of pods at that time.'),
+      maxReplicas: count().exactOptional().describe('The maximum number of pods at that time.'),
     })
-    .describe('Everything the decision was made from.'),
+    .describe('All inputs of the decision.'),
 });
 
 /** What is kept of a decision when the pool gets another size. */

@@ -11,44 +11,58 @@ const maxArguments = 1000;
 const argsSchema = z
   .array(anyJson(), 'must be a list')
   .max(maxArguments, `has more than ${maxArguments} entries; pass them as one list within the list`)
-  .describe('Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.');
+  .describe(
+    'Positional arguments: any JSON. The result of the previous step comes before them, unless immutable is true.',
+  );
 
 const kwargsSchema = z
   .record(z.string().max(255, 'has a name of more than 255 characters'), anyJson(), 'must be an object')
-  .describe('Named arguments: any JSON for each.');
+  .describe('Keyword arguments: any JSON for each.');
 
 /** When and where a call runs, and its limits. */
 const executionFields = {
   queue: objectName()
     .exactOptional()
     .describe(
-      'TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.',
+      'The TaskQueue for the task. It must be in this namespace. Without this field, the routes of the TaskQueues decide, and then defaultQueue.',
     ),
   priority: z
     .int('must be an integer')
     .min(0, 'must be 0 or more')
     .max(9, 'may be 9 at most')
     .exactOptional()
-    .describe('9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.'),
+    .describe(
+      'From 0 to 9, where 9 is the most urgent. This holds on every broker. Without this field, the task is sent as Celery sends a task without a priority.',
+    ),
   countdown: span()
     .exactOptional()
-    .describe('Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.'),
-  eta: instant().exactOptional().describe('Run the task not before this moment, such as 2027-01-31T08:00:00Z.'),
+    .describe(
+      'A delay, such as 90s. It counts from the moment when the task becomes due. The task waits in the operator, not in a worker.',
+    ),
+  eta: instant().exactOptional().describe('The earliest time to run the task. Example: 2027-01-31T08:00:00Z.'),
   expires: spanOrInstant()
     .exactOptional()
-    .describe('The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'),
+    .describe(
+      'The latest start of the task. Write a time, or a duration that counts from the moment when the task becomes due. If no worker has started the task by then, it fails with Expired.',
+    ),
   retry: retrySchema
     .exactOptional()
-    .describe('Run the task again when it failed. When absent, it is run again only if it was lost with its worker.'),
+    .describe(
+      'Run the task again when it failed. Without this field, the task runs again only if it was lost with its worker.',
+    ),
   timeLimit: positiveSpan()
     .exactOptional()
-    .describe("The longest an attempt may run: the worker then kills it. Celery's time_limit."),
+    .describe("Celery's time_limit. The worker kills an attempt that runs longer."),
   softTimeLimit: positiveSpan()
     .exactOptional()
-    .describe("When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit."),
+    .describe(
+      "Celery's soft_time_limit. The worker tells an attempt that runs longer to stop by itself. It must be below timeLimit.",
+    ),
   waitLimit: positiveSpan()
     .exactOptional()
-    .describe('The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.'),
+    .describe(
+      'The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.',
+    ),
 } as const;
 
 /** The fields of a task that a map calls for every item. */
@@ -68,6 +82,6 @@ export const taskFields = {
   immutable: z
     .boolean('must be true or false')
     .exactOptional()
-    .describe("When true the task gets only its own arguments, not the result of the step before: Celery's .si()."),
+    .describe("Celery's .si(). If true, the task gets only its own arguments, not the result of the previous step."),
   ...executionFields,
 } as const;

@@ -21,7 +21,7 @@ const canvasesSchema = z.strictObject({
     .max(limits.runningCanvases)
     .exactOptional()
     .describe(
-      `How many of these Workflows may run at the same time; further messages wait in the queue. ${canvasDefaults.maxRunning} when absent. Those that only wait for a countdown or an eta do not count.`,
+      `How many of these Workflows may run at the same time. Further messages wait in the queue. Workflows that only wait for a countdown or an eta do not count. The default is ${canvasDefaults.maxRunning}.`,
     ),
   maxFinished: z
     .int()
@@ -29,12 +29,12 @@ const canvasesSchema = z.strictObject({
     .max(limits.runningCanvases)
     .exactOptional()
     .describe(
-      `How many of these Workflows are kept after they ended; with more, the oldest are deleted before their time. ${canvasDefaults.maxFinished} when absent.`,
+      `How many of these Workflows are kept after they have ended. If there are more, the oldest are deleted early. The default is ${canvasDefaults.maxFinished}.`,
     ),
   ttlAfterFinished: span()
     .exactOptional()
     .describe(
-      `Delete each of these Workflows so long after it ended, unless the client says otherwise; ${canvasDefaults.ttlAfterFinished} when absent.`,
+      `How long each of these Workflows is kept after it has ended, unless the client sets another time. The default is ${canvasDefaults.ttlAfterFinished}.`,
     ),
 });
 
@@ -43,7 +43,7 @@ export const taskQueueSpecSchema = z
     connection: objectName()
       .default(defaultConnectionName)
       .describe(
-        'Name of a Secret of type arpeggio.dev/connection in this namespace: where the broker and the result store are.',
+        'The name of a Secret of type arpeggio.dev/connection in this namespace. The Secret says where the broker and the result store are.',
       ),
     queueName: z
       .string()
@@ -54,12 +54,14 @@ export const taskQueueSpecSchema = z
         'is no name of a queue: letters, digits, _, . and - only, and no - at the front',
       )
       .exactOptional()
-      .describe("The queue's name on the wire, as Celery clients know it. The object's own name when absent."),
+      .describe(
+        'The name of the queue in the broker, as Celery clients know it. The default is the name of this object.',
+      ),
     queueType: z
       .enum(['classic', 'quorum'])
       .exactOptional()
       .describe(
-        "Only for RabbitMQ: the type of the queue if the operator has to make it. When absent, that of the virtual host, usually classic. Celery's applications have to declare the same type.",
+        'Only for RabbitMQ: the type of the queue, if the operator has to create it. The default is that of the virtual host, usually classic. Celery applications must declare the same type.',
       ),
     maxPriority: z
       .int()
@@ -67,7 +69,7 @@ export const taskQueueSpecSchema = z
       .max(255)
       .exactOptional()
       .describe(
-        "Only for RabbitMQ and classic queues: how many priorities the queue distinguishes if the operator has to make it; 9 for those of Workflows. Celery's applications have to declare the same x-max-priority. When absent, RabbitMQ ignores priorities.",
+        'Only for classic queues of RabbitMQ: the number of priorities, if the operator has to create the queue. Use 9 for the priorities of Workflows. Celery applications must declare the same x-max-priority. Without this field, RabbitMQ ignores priorities.',
       ),
     routes: z
       .array(
@@ -77,7 +79,7 @@ export const taskQueueSpecSchema = z
       .meta({ 'x-kubernetes-list-type': 'set' })
       .exactOptional()
       .describe(
-        'Task names that belong to this queue, as in Celery task_routes. A glob may stand in a name: * for any characters, ? for one. An exact name wins over a glob, a longer literal beginning over a shorter; two queues that claim a task equally get the condition reason RouteConflict.',
+        'The names of the tasks that go to this queue, as in Celery task_routes. A name can be a glob: * matches any characters, and ? matches one. An exact name wins over a glob. Among globs, the longer literal prefix wins. Two queues that claim a task equally get the condition reason RouteConflict.',
       ),
     tasks: z
       .array(
@@ -88,18 +90,18 @@ export const taskQueueSpecSchema = z
       .meta({ 'x-kubernetes-list-type': 'set' })
       .exactOptional()
       .describe(
-        'The only tasks that Workflows may send to this queue, by name or glob. Every one when absent. What other Celery clients send is not checked.',
+        'The only tasks that Workflows may send to this queue, by name or glob. The default is every task. Tasks from other Celery clients are not checked.',
       ),
     retry: queueRetrySchema
       .exactOptional()
       .describe(
-        "When a failed task is tried again, for tasks of Workflows that have no retry of their own. Tasks that other Celery clients send have Celery's own.",
+        "The retry policy for tasks of Workflows that have no retry of their own. Tasks from other Celery clients keep Celery's own retries.",
       ),
     paused: z
       .boolean()
       .exactOptional()
       .describe(
-        'No worker takes anything from this queue while this is true. What runs goes on, and what is sent waits. Pods that have nothing else to do may go.',
+        'If true, no worker takes a task from this queue. Running tasks continue, and new tasks wait. Pods that have no other work may be removed.',
       ),
     maxInFlight: z
       .int()
@@ -107,7 +109,7 @@ export const taskQueueSpecSchema = z
       .max(10_000)
       .exactOptional()
       .describe(
-        'How many tasks of this queue may be at workers at the same time, over all pods. The others wait in the queue, and ask for no pods.',
+        'How many tasks of this queue workers may have at the same time, across all pods. Other tasks wait in the queue, and no pods are started for them.',
       ),
     rateLimit: z
       .string()
@@ -118,7 +120,7 @@ export const taskQueueSpecSchema = z
       )
       .exactOptional()
       .describe(
-        "How many tasks of this queue may begin in a second, minute or hour, over all pods: 10/s, 5/m, 100/h. They begin at even distances. Unlike Celery's rate_limit, which counts for each worker, it holds for the queue.",
+        "How many tasks of this queue may start in a second, minute or hour, across all pods: 10/s, 5/m or 100/h. The starts are evenly spaced. The limit is for the whole queue, whereas Celery's rate_limit is for each worker.",
       ),
     largeValues: largeValuesSchema.exactOptional(),
     deadLetters: deadLettersSchema.exactOptional(),
@@ -128,12 +130,12 @@ export const taskQueueSpecSchema = z
       .max(100)
       .exactOptional()
       .describe(
-        'The share of this queue beside other queues of the same WorkerPool, when several have work: a queue with 3 begins three times as many tasks as one with 1. 1 when absent. Not kept by Celery pools on RabbitMQ.',
+        'The share of this queue when several queues of one WorkerPool have work. A queue with weight 3 starts three times as many tasks as one with weight 1. The default is 1. Celery pools on RabbitMQ ignore it.',
       ),
     canvases: canvasesSchema
       .exactOptional()
       .describe(
-        "The messages of this queue are canvases, which Celery clients send with send_task('arpeggio.run', [canvas]), and the operator makes a Workflow of each; {} is enough. No worker may take from this queue. To write it needs the right to create Workflows.",
+        "Makes this a queue of canvases; {} is enough. Celery clients send canvases with send_task('arpeggio.run', [canvas]), and the operator creates a Workflow for each. No worker may take from this queue. To set this field, you need the right to create Workflows.",
       ),
   })
   .meta({
@@ -157,7 +159,7 @@ export const taskQueueSpecSchema = z
 
 const rate = () => z.string().max(20);
 const overAMinute =
-  'in a minute (5/m) or a second (12/s), over the last minute. Renewed with the other numbers, and otherwise once a minute. Absent as for oldestSince.';
+  'per minute (5/m) or per second (12/s), over the last minute. It is updated with the other numbers, and otherwise once a minute. It is absent in the same cases as oldestSince.';
 
 export const taskQueueStatusSchema = z
   .strictObject({
@@ -165,39 +167,39 @@ export const taskQueueStatusSchema = z
     conditions: conditionsSchema
       .exactOptional()
       .describe(
-        'Ready says whether the queue can be used: its connection works and its routes clash with no other. MessagesKept, only with RabbitMQ: whether the queue keeps its messages until a worker takes them.',
+        'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them.',
       ),
-    queueName: z.string().max(253).exactOptional().describe('The name on the wire that is in use.'),
+    queueName: z.string().max(253).exactOptional().describe('The name that the queue has in the broker.'),
     waiting: count()
       .exactOptional()
       .describe('Messages in the broker that no worker has taken. Absent while it is not known.'),
     held: count()
       .exactOptional()
       .describe(
-        'Messages of workflows that are due but kept back until workers are near; they count as demand. Absent while it is not known.',
+        'Messages of Workflows that are due, and stay in the operator until a worker can start them soon. They count towards scaling. Absent while it is not known.',
       ),
     dead: count()
       .exactOptional()
       .describe(
-        'Messages that will never run, and are kept with the reason: those that cannot be read, or that killed their workers again and again. Absent while it is not known.',
+        'Dead letters: messages that will never run, because they cannot be read or have killed their workers repeatedly. Each is kept with the reason. Absent while it is not known.',
       ),
     inFlight: count()
       .exactOptional()
       .describe(
-        'Messages taken by workers and not finished yet. Absent while it is not known. With RabbitMQ, those of workers outside of WorkerPools count only if the connection has the key management.',
+        'Messages that workers have taken and not finished. Absent while it is not known. With RabbitMQ, workers outside WorkerPools count only if the connection Secret has the key management.',
       ),
     scheduled: count()
       .exactOptional()
       .describe(
-        'Tasks of workflows whose time has not come: they wait for their countdown, eta or the backoff of a retry. Absent while it is not known.',
+        'Tasks of Workflows that wait for their countdown, their eta or the backoff of a retry. Absent while it is not known.',
       ),
     oldestSince: timestamp()
       .exactOptional()
       .describe(
-        'Since when the oldest waiting or held task has waited, at the latest: an operator that has just started does not know what was before. Absent when none waits, or when workers outside of WorkerPools serve the queue, since nobody counts what they take.',
+        'The oldest waiting or held task has waited since this time or longer: an operator that has just started does not know earlier times. Absent if no task waits. Also absent if workers outside WorkerPools serve the queue, because the tasks that they take are not counted.',
       ),
-    rateIn: rate().exactOptional().describe(`How many tasks came, ${overAMinute}`),
-    rateOut: rate().exactOptional().describe(`How many tasks workers took or were withdrawn, ${overAMinute}`),
+    rateIn: rate().exactOptional().describe(`How many tasks arrived, ${overAMinute}`),
+    rateOut: rate().exactOptional().describe(`How many tasks were taken by workers or withdrawn, ${overAMinute}`),
     workers: count()
       .exactOptional()
       .describe('Workers of WorkerPools that are online and serve the queue. Absent while it is not known.'),

@@ -7,13 +7,13 @@ export const whereabouts = () => ({
     .string()
     .max(253)
     .exactOptional()
-    .describe('The TaskQueue in which it waits or from which it was taken; absent when it succeeded.'),
+    .describe('The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.'),
   pool: z.string().max(253).exactOptional().describe('The WorkerPool of the worker.'),
   worker: z
     .string()
     .max(limits.nodenameCharacters)
     .exactOptional()
     .describe(
-      'The pod that runs it or ran it, for kubectl logs; of a worker that is no pod of a WorkerPool its nodename. Absent while it is not known: of a task that succeeded within a second, say.',
+      'The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools appears with its nodename. Absent while it is not known, such as for a task that succeeded within a second.',
     ),
 });

@@ -18,8 +18,13 @@ const autoscalingSchema = z
       .min(0)
       .max(10_000)
       .default(0)
-      .describe('Pods that stay when there is no work; 0 lets the pool go away until work comes.'),
-    maxReplicas: z.number().int().min(1).max(10_000).describe('Pods at most, however deep the queues are.'),
+      .describe('The number of pods that stay when there is no work. With 0, the pool has no pods until work arrives.'),
+    maxReplicas: z
+      .number()
+      .int()
+      .min(1)
+      .max(10_000)
+      .describe('The maximum number of pods, however deep the queues are.'),
     tasksPerSlot: z
       .number()
       .int()
@@ -27,12 +32,12 @@ const autoscalingSchema = z
       .max(10_000)
       .default(1)
       .describe(
-        'Tasks that may wait or run for each slot before another pod is wanted: pods = tasks / (concurrency x tasksPerSlot), rounded up.',
+        'How many tasks may wait or run for each slot before another pod is added: pods = tasks / (concurrency x tasksPerSlot), rounded up.',
       ),
     targetWait: duration()
       .exactOptional()
       .describe(
-        'How long a task may wait for a slot, such as 30s. The operator measures how long tasks take, and computes from it the tasks for each slot. The time that a new pod needs to start comes on top. Either this or tasksPerSlot; until the first task has ended, tasksPerSlot 1 holds.',
+        'How long a task may wait for a slot, such as 30s. The operator measures how long tasks take, and computes the tasks for each slot from that. The start of a new pod adds to the wait. Set either this or tasksPerSlot. Until the first task has ended, the operator uses tasksPerSlot 1.',
       )
       .meta({
         'x-kubernetes-validations': [
@@ -42,7 +47,7 @@ const autoscalingSchema = z
     scaleDownDelay: duration()
       .default('60s')
       .describe(
-        'How long fewer pods must have sufficed before pods go, such as 30s or 10m; a second at least. Idle pods go, busy ones when they have finished. Going up never waits.',
+        'How long fewer pods must have been enough before pods are removed, such as 30s or 10m. The delay is at least a second. Idle pods are removed then, and busy pods when they have finished. Scaling up never waits.',
       )
       .meta({
         'x-kubernetes-validations': [
@@ -52,7 +57,7 @@ const autoscalingSchema = z
     idleTimeout: duration()
       .exactOptional()
       .describe(
-        'How long one pod stays after the last task, for pods that take minutes to start: 30m, say. As long as scaleDownDelay when absent.',
+        'How long one pod stays after the last task, such as 30m. Use it for pods that take minutes to start. The default is the value of scaleDownDelay.',
       )
       .meta({
         'x-kubernetes-validations': [
@@ -83,11 +88,13 @@ export const workerPoolSpecSchema = z
       .enum(['TypeScript', 'Celery'])
       .default('TypeScript')
       .describe(
-        'What runs the tasks: TypeScript is the Arpeggio worker image with task modules in TypeScript or JavaScript, Celery is your own image with a Celery app in Python, unmodified.',
+        'The kind of worker. TypeScript is the Arpeggio worker image with task modules in TypeScript or JavaScript. Celery is your own image with an unmodified Celery app in Python.',
       ),
     celery: celeryWorkerSchema
       .exactOptional()
-      .describe('The Celery app and how its worker runs. Only with runtime Celery, which needs it.'),
+      .describe(
+        'The Celery app and the settings of its worker. Required with runtime Celery, and not allowed otherwise.',
+      ),
     ...podSettings,
     concurrency: z
       .number()
@@ -95,7 +102,7 @@ export const workerPoolSpecSchema = z
       .min(1)
       .max(1000)
       .default(1)
-      .describe('Tasks that one pod runs at the same time: its slots.'),
+      .describe('How many tasks one pod runs at the same time. This is its number of slots.'),
     prefetch: z
       .number()
       .int()
@@ -103,18 +110,20 @@ export const workerPoolSpecSchema = z
       .max(1000)
       .exactOptional()
       .describe(
-        "Tasks that a Celery worker takes for each slot, with the one that runs: Celery's worker_prefetch_multiplier. More than 1 is faster with tasks of milliseconds, and lets short tasks wait behind long ones. When absent, the smallest that runs well with the Celery of the image.",
+        "Celery's worker_prefetch_multiplier: how many tasks a Celery worker takes for each slot, including the running one. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.",
       ),
     acks: z
       .enum(['Late', 'Early'])
       .exactOptional()
       .describe(
-        'When a Celery worker acknowledges a task. Late, the default: when it has ended, so that it runs again if its pod dies. Early: before it begins, so that it is lost if its pod dies, and never runs twice.',
+        'When a Celery worker acknowledges a task. Late, the default, acknowledges after the task has ended, so the task runs again if its pod dies. Early acknowledges before the task starts, so the task never runs twice, but is lost if its pod dies.',
       ),
     ...threadLimits,
     autoscaling: autoscalingSchema
       .exactOptional()
-      .describe('Lets the operator choose the number of pods from the depth of the queues. Either this or replicas.'),
+      .describe(
+        'Lets the operator choose the number of pods from the depth of the queues. Set either this or replicas.',
+      ),
     replicas: z
       .number()
       .int()
@@ -122,13 +131,13 @@ export const workerPoolSpecSchema = z
       .max(10_000)
       .exactOptional()
       .describe(
-        'A fixed number of pods, also set by kubectl scale; 1 when neither this nor autoscaling is given. When it is lowered, idle pods go first.',
+        'A fixed number of pods. kubectl scale sets this field. Without replicas and autoscaling, the pool has 1 pod. When the number is lowered, idle pods are removed first.',
       ),
     paused: z
       .boolean()
       .exactOptional()
       .describe(
-        'The pods take no more tasks while this is true, finish those that they run, and go. Other pools get the work.',
+        'If true, the pods take no more tasks, finish their running tasks, and are removed. Other pools get the work.',
       ),
     preference: z
       .number()
@@ -137,12 +146,12 @@ export const workerPoolSpecSchema = z
       .max(1000)
       .exactOptional()
       .describe(
-        'Which pool gets the work of a queue that several pools serve: the one with the highest number, up to its largest size, then the next. The next one also takes over when a pool cannot run its pods. 0 when absent.',
+        'The rank of this pool among pools that serve the same queue. The pool with the highest number gets the work, up to its maximum size, and the next pool gets the rest. The next pool also takes over when a pool cannot run its pods. The default is 0.',
       ),
     drainTimeout: duration()
       .default('1h')
       .describe(
-        'How long a pod that is asked to stop may finish the tasks it runs, such as 30s or 2h; what is unfinished then goes back to its queue.',
+        'How long a stopping pod may take to finish its running tasks, such as 30s or 2h. After that, unfinished tasks go back to their queues.',
       )
       .meta({
         'x-kubernetes-validations': [
@@ -159,7 +168,7 @@ export const workerPoolSpecSchema = z
       ...celeryRules,
     ],
   })
-  .describe('Workers for some queues, on some kind of node.');
+  .describe('The workers, their queues and their kind of node.');
 
 /** Every pod has the pool's name in a label, and the value of a label has at most 63 characters. */
 export const workerPoolNameRule = {
@@ -173,28 +182,28 @@ export const workerPoolStatusSchema = z
     conditions: conditionsSchema
       .exactOptional()
       .describe(
-        'Ready: the pool does what its spec says. ScalingLimited: more pods are wanted than maxReplicas allows. PodsSchedulable: every pod found a node. SettingsSafe, with runtime Celery: no setting of the app loses, doubles or hides work.',
+        'Ready: the pool does what its spec says. ScalingLimited: the work needs more pods than maxReplicas allows. PodsSchedulable: every pod found a node. SettingsSafe, with runtime Celery: no setting of the app loses, repeats or hides work.',
       ),
     selector: z
       .string()
       .max(2048)
       .exactOptional()
-      .describe('Label selector of the pods of this pool, as kubectl scale and autoscalers need it.'),
+      .describe('The label selector for the pods of this pool. kubectl scale and autoscalers need it.'),
     replicas: count().exactOptional().describe('Pods that exist.'),
     readyReplicas: count().exactOptional().describe('Pods whose worker has started.'),
     slots: z
       .strictObject({
         busy: count().describe('Slots that run a task.'),
-        free: count().describe('Slots that wait for one.'),
+        free: count().describe('Slots that wait for a task.'),
       })
       .exactOptional()
-      .describe('Places for running tasks, over all pods. Absent while it is not known.'),
+      .describe('The slots of all pods. A slot runs one task at a time. Absent while it is not known.'),
     deviceTime: deviceTimeSchema
       .exactOptional()
-      .describe('For how long GPUs and other devices of the accelerator were busy and idle.'),
+      .describe('How long the GPUs or other devices of the accelerator were busy and idle.'),
     lastDecision: scalingDecisionSchema
       .exactOptional()
-      .describe('The latest decision about the number of pods, with what it was made from.'),
+      .describe('The latest decision about the number of pods, with its inputs.'),
     earlierDecisions: z
       .array(earlierDecisionSchema)
       .max(limits.earlierDecisions)

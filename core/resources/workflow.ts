@@ -21,30 +21,32 @@ export const runFields = {
     .max(handlersMax)
     .exactOptional()
     .describe(
-      'Tasks that run once at the very end, whatever happened; each is given {state, reason, failed} as its first argument, unless immutable is true.',
+      'Tasks that run once at the very end, whatever the outcome. Each gets {state, reason, failed} as its first argument, unless immutable is true.',
     ),
   defaultQueue: objectName()
     .exactOptional()
     .describe(
-      'TaskQueue of this namespace for tasks that name no queue and that no route takes; the TaskQueue named default when absent.',
+      'The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. Without this field, it is the TaskQueue named default.',
     ),
   deadline: positiveSpan()
     .exactOptional()
     .describe(
-      'The longest the run may take from its beginning, 2h say; then what has not ended is cancelled, and the run fails with DeadlineExceeded. May be changed.',
+      'The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. May be changed.',
     ),
   ttlAfterFinished: span()
     .exactOptional()
-    .describe('Delete the Workflow so long after it ended; it stays for ever when absent. May be changed.'),
+    .describe(
+      'How long the Workflow is kept after it has ended. Without this field, it is never deleted. May be changed.',
+    ),
   suspend: z
     .boolean('must be true or false')
     .exactOptional()
-    .describe('When true no further task is sent out; what is with the workers goes on. May be changed.'),
+    .describe('If true, no more tasks are sent. Tasks that were already sent continue. May be changed.'),
   cancel: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'When true what waits is withdrawn and what runs is asked to stop; linkError and finally still run. It stays true, unless retryFailed is raised at the same time. May be changed.',
+      'If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still run. May be changed, but goes back to false only if retryFailed is raised at the same time.',
     ),
   retryFailed: z
     .int('must be an integer')
@@ -52,7 +54,7 @@ export const runFields = {
     .max(mostRetries, `may be ${mostRetries} at most`)
     .exactOptional()
     .describe(
-      'Each raise of this number, once the run has ended, runs what failed, was lost or cancelled again. It never falls. May be changed.',
+      'Raise this number after the run has ended to run its failed, lost and cancelled tasks again. May be changed, but never lowered.',
     ),
   maxParallel: z
     .int('must be an integer')
@@ -60,13 +62,13 @@ export const runFields = {
     .max(limits.canvasMembers, `may be ${limits.canvasMembers} at most`)
     .exactOptional()
     .describe(
-      'Tasks of this run that may be with the workers, waiting or running, at the same time; any number when absent.',
+      'The maximum number of tasks of this run that are queued or running at the same time. The default is no limit.',
     ),
   showResult: z
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'Whether status shows a small final result, what tasks report while they run, and the messages of their errors; of an error only its type when false. True when absent.',
+      'Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.',
     ),
 } as const;
 

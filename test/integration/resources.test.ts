@@ -69,7 +69,13 @@ describe('the CRDs', () => {
 
   test.each([
     { what: 'workflow.spec.chain', says: ['Elements that run one after the other', 'FIELDS:', 'linkError', '.si()'] },
-    { what: 'workflow.spec.chain.group.chord', says: ['A group with something to do afterwards', 'body', 'header'] },
+    { what: 'workflow.spec.chain.group', says: ['run in parallel. See kubectl explain workflow.spec.group.', 'chord'] },
+    {
+      what: 'workflow.spec.group.chord',
+      says: ['A group followed by a body', 'explain workflow.spec.chord.', 'header'],
+    },
+    { what: 'workflow.spec.chord.body', says: ['It gets the list of their results', 'FIELDS:'] },
+    { what: 'workflow.spec.chain.group.chord', says: ['body', 'header'] },
     { what: 'workflow.spec.map.each', says: ['Instead of task: an element', 'FIELDS:', 'chord', 'when'] },
     { what: 'workflow.spec.chain.retry', says: ['Run the task again when it failed', 'escalateTo', 'onLost'] },
     { what: 'workflow.spec.finally', says: ['Tasks that run once at the very end', '-required-'] },

@@ -45,14 +45,15 @@ interface Part {
 
 const parts: Readonly<Record<ResourceKind, Part>> = {
   TaskQueue: {
-    description: 'A TaskQueue is a queue of Celery tasks: where it lies and which tasks go there.',
+    description:
+      'A TaskQueue is a queue of Celery tasks. It says which broker holds the queue and which tasks go there.',
     // Every field has a default, so a TaskQueue needs nothing but a name.
     spec: () => ({ ...wordedSchema(toOpenApiSchema(taskQueueSpecSchema)), default: {} }),
     status: () => toOpenApiSchema(taskQueueStatusSchema),
   },
   WorkerPool: {
     description:
-      'A WorkerPool is a set of like workers for some queues, on some kind of node, as many as the work asks for.',
+      'A WorkerPool runs identical worker pods for one or more TaskQueues. It chooses their kind of node, and can scale them with the work.',
     spec: () => wordedSchema(toOpenApiSchema(workerPoolSpecSchema)),
     status: () => toOpenApiSchema(workerPoolStatusSchema),
     rules: [workerPoolNameRule],
@@ -63,7 +64,7 @@ const parts: Readonly<Record<ResourceKind, Part>> = {
     },
   },
   Workflow: {
-    description: "A Workflow is a run of Celery's canvas: tasks in chains, groups and chords, as nested as you like.",
+    description: 'A Workflow is one run of a Celery canvas: tasks in chains, groups and chords, which can be nested.',
     spec: buildWorkflowSpecSchema,
     status: () => toOpenApiSchema(workflowStatusSchema),
     selectableFields: ['.status.state'],

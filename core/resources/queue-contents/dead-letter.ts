@@ -5,16 +5,16 @@ const time = (description: string) => z.iso.datetime().describe(description);
 
 /** What a message in a queue says of its task. */
 export const messageFields = {
-  queue: text('The TaskQueue in which the message lies.'),
-  task: text('The name of the task. Empty if the message does not say it.'),
-  taskId: text("Celery's id of the task, under which its result is found. Empty if the message does not say it."),
+  queue: text('The TaskQueue that holds the message.'),
+  task: text('The name of the task. Empty if the message has none.'),
+  taskId: text('The Celery task id, which is also the key of its result. Empty if the message has none.'),
   args: text(
     'The positional arguments as JSON text. A long text ends in …, and lists show less of it than a single object.',
   ).exactOptional(),
   kwargs: text('The keyword arguments as JSON text, shown like args.').exactOptional(),
   bytes: z.int().min(0).describe('The size of the message.'),
   workflow: text(
-    'The Workflow whose step this is, by its name, or by its UID if it is gone. Absent for tasks that other Celery clients sent.',
+    'The name of the Workflow that sent the task, or its UID if the Workflow is gone. Absent for tasks from other Celery clients.',
   ).exactOptional(),
 };
 
@@ -24,7 +24,12 @@ export const deadLetterSchema = z
     ...messageFields,
     reason: text('Why it is dead, in one word: Poison for a task that killed its workers, for example.'),
     message: text('Why it is dead, in a sentence.'),
-    count: z.int().min(1).describe('How often it has died: once, and once more after each time it was sent again.'),
+    count: z
+      .int()
+      .min(1)
+      .describe(
+        'How often the message has died. It starts at 1, and grows when the message is sent again and dies again.',
+      ),
     firstTime: time('When it died for the first time. Absent if that is not recorded.').exactOptional(),
     lastTime: time('When it died for the last time. Absent if that is not recorded.').exactOptional(),
   })

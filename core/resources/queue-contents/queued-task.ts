@@ -5,11 +5,14 @@ import { messageFields } from './dead-letter.ts';
 export const queuedTaskSchema = z
   .strictObject({
     ...messageFields,
-    position: z.int().min(1).describe('Its place in the queue: workers take the first one next.'),
-    eta: z.string().describe('When it is to run, as its sender wrote it. Absent if at once.').exactOptional(),
+    position: z.int().min(1).describe('The position of the task in the queue. Workers take position 1 next.'),
+    eta: z
+      .string()
+      .describe('The earliest time to run the task, as its sender wrote it. Absent if it may run at once.')
+      .exactOptional(),
     expires: z
       .string()
-      .describe('When it is no longer to run, as its sender wrote it. Absent if that is never.')
+      .describe('When the task expires, as its sender wrote it. Absent if it never expires.')
       .exactOptional(),
   })
   .describe('A task that waits in its queue and that no worker has taken. Delete it to drop it.');

@@ -14,14 +14,14 @@ export const taskResultSchema = z
     worker: z.string().describe('The worker that ran it, if it is recorded.').exactOptional(),
     workflow: z
       .string()
-      .describe('The Workflow whose task this is. Absent for tasks that other Celery clients sent.')
+      .describe('The Workflow that sent the task. Absent for tasks from other Celery clients.')
       .exactOptional(),
-    bytes: z.int().min(0).describe('The size of what is stored.'),
+    bytes: z.int().min(0).describe('The size of the stored result.'),
     expirationTime: z.iso
       .datetime()
       .describe('When Redis deletes the result. Absent if it is kept for ever.')
       .exactOptional(),
   })
-  .describe("What Celery's result backend has of a task. The name is the id of the task.");
+  .describe("The entry of a task in Celery's result backend. The name of this object is the task id.");
 
 export type TaskResultFields = z.output<typeof taskResultSchema>;

@@ -8,36 +8,40 @@ export const workflowTaskSchema = z
   .strictObject({
     workflow: text('The name of the Workflow.'),
     step: count().describe("The number of the task's step, as in the status of the Workflow."),
-    path: text('Where the task stands in spec, such as spec.chain[2].group[0].'),
+    path: text('The path of the task in spec, such as spec.chain[2].group[0].'),
     name: text('The name that the step was given in spec.').exactOptional(),
     task: text('The name of the task.'),
     member: count()
-      .describe('Of a task inside a map, the member of the map: its item, or its chunk where the map has chunks.')
+      .describe(
+        'For a task inside a map: the member of the map. A member is an item, or a chunk if the map has chunks.',
+      )
       .exactOptional(),
     state: text(
-      'What became of the task so far, in the words of status.steps: Waiting, Scheduled, Held, Queued, Running, Retrying, Succeeded, Failed, Continued, Lost, PassedOver, Skipped or Cancelled.',
+      'The state of the task, as in status.steps: Waiting, Scheduled, Held, Queued, Running, Retrying, Succeeded, Failed, Continued, Lost, PassedOver, Skipped or Cancelled.',
     ),
-    attempt: count().describe('How often it was started again; 0 for the first time.'),
+    attempt: count().describe('How often the task was started again. It is 0 for the first attempt.'),
     taskId: text("Celery's id of the latest attempt. Absent for a task that was never sent.").exactOptional(),
     dueAt: timestamp()
-      .describe('When it could begin, or will: what it needs has ended, and its time has come.')
+      .describe(
+        'When the task became due or will become due. A task is due when the steps that it needs have ended and its time has come.',
+      )
       .exactOptional(),
     startedAt: timestamp().describe('When a worker began it. Absent while that is not known.').exactOptional(),
-    finishedAt: timestamp().describe('When it ended, well or not.').exactOptional(),
+    finishedAt: timestamp().describe('When the task ended, successfully or not.').exactOptional(),
     queue: text('The TaskQueue to which the task goes.').exactOptional(),
     pool: text('The WorkerPool of the worker.').exactOptional(),
     worker: text(
-      'The pod that runs it or ran it, for kubectl logs; of a worker that is no pod of a WorkerPool its nodename. Absent while it is not known.',
+      'The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools appears with its nodename. Absent while it is not known.',
     ).exactOptional(),
-    errorType: text('Of a task that failed: the type of the error, such as ValueError.').exactOptional(),
+    errorType: text('For a failed task: the type of the error, such as ValueError.').exactOptional(),
     errorMessage: text(
-      'Of a task that failed: the message of the error. A long text ends in …, and lists show less of it than a single object.',
+      'For a failed task: the message of the error. A long text ends in …, and lists show less of it than a single object.',
     ).exactOptional(),
     result: text(
-      'What the task returned, as JSON text. Only a single object has it, and a long text ends in …. Absent if the result store no longer has it.',
+      'What the task returned, as JSON text. Absent if the result store no longer has it. Lists leave this field out, and a long text ends in ….',
     ).exactOptional(),
-    traceback: text("The worker's traceback of the error. Only a single object has it.").exactOptional(),
+    traceback: text("The worker's traceback of the error. Lists leave this field out.").exactOptional(),
   })
-  .describe('A task of a Workflow: of a map, one for each of its members.');
+  .describe('A task of a Workflow. A map has one for each of its members.');
 
 export type WorkflowTaskFields = z.output<typeof workflowTaskSchema>;

@@ -34,7 +34,7 @@ spec:
         - name: Progress
           type: string
           jsonPath: .status['detailedProgress','progress']
-          description: Finished tasks of all tasks, and how far those are that run and report it.
+          description: Finished tasks and all tasks, with the progress that running tasks report.
         - name: Failed
           type: integer
           jsonPath: .status.failed
@@ -46,11 +46,11 @@ spec:
         - name: Failed-Handler
           type: string
           jsonPath: .status.failedHandler
-          description: The callback, errback or clean-up that failed; the outcome stays what it is.
+          description: The callback, errback or clean-up that failed. It does not change the outcome.
         - name: Duration
           type: string
           jsonPath: .status.duration
-          description: From start to end, once it ended.
+          description: The time from start to end, once the Workflow has ended.
         - name: Age
           type: date
           jsonPath: .metadata.creationTimestamp
@@ -58,7 +58,7 @@ spec:
         - name: Expected-End
           type: string
           jsonPath: .status.expectedEnd
-          description: When it will probably end, from earlier runs.
+          description: The expected end, estimated from earlier runs.
           priority: 1
         - name: Message
           type: string
@@ -72,7 +72,7 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: 'A Workflow is a run of Celery''s canvas: tasks in chains, groups and chords, as nested as you like.'
+          description: 'A Workflow is one run of a Celery canvas: tasks in chains, groups and chords, which can be nested.'
           required:
             - spec
           properties:
@@ -90,7 +90,7 @@ spec:
               type: object
               properties:
                 task:
-                  description: 'A single task: its name, exactly as the workers registered it. The fields of a task go with it.'
+                  description: The name of a single task. Write it exactly as the workers registered it. The other fields of the task stand beside it.
                   type: string
                   minLength: 1
                   maxLength: 255
@@ -103,33 +103,33 @@ spec:
                   type: array
                   items:
                     x-kubernetes-preserve-unknown-fields: true
-                  description: 'Positional arguments: any JSON. The result of the step before comes first, unless immutable is true.'
+                  description: 'Positional arguments: any JSON. The result of the previous step comes before them, unless immutable is true.'
                   nullable: true
                 kwargs:
                   type: object
-                  description: 'Named arguments: any JSON for each.'
+                  description: 'Keyword arguments: any JSON for each.'
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 immutable:
-                  description: 'When true the task gets only its own arguments, not the result of the step before: Celery''s .si().'
+                  description: Celery's .si(). If true, the task gets only its own arguments, not the result of the previous step.
                   type: boolean
                   nullable: true
                 queue:
-                  description: TaskQueue of this namespace to send the task to. Without it the routes of the TaskQueues decide, then defaultQueue.
+                  description: The TaskQueue for the task. It must be in this namespace. Without this field, the routes of the TaskQueues decide, and then defaultQueue.
                   type: string
                   minLength: 1
                   maxLength: 253
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                   nullable: true
                 priority:
-                  description: 9 is the most urgent, 0 the least, on every broker. When absent, as Celery sends a task without one.
+                  description: From 0 to 9, where 9 is the most urgent. This holds on every broker. Without this field, the task is sent as Celery sends a task without a priority.
                   type: integer
                   minimum: 0
                   maximum: 9
                   format: int64
                   nullable: true
                 countdown:
-                  description: Run the task so long after it became due, 90s say. The operator keeps the time, not a worker.
+                  description: A delay, such as 90s. It counts from the moment when the task becomes due. The task waits in the operator, not in a worker.
                   type: string
                   minLength: 2
                   maxLength: 32
@@ -138,7 +138,7 @@ spec:
                       message: is no duration; write 90s, 10m or 1h30m
                   nullable: true
                 eta:
-                  description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
+                  description: 'The earliest time to run the task. Example: 2027-01-31T08:00:00Z.'
                   type: string
                   maxLength: 64
                   x-kubernetes-validations:
@@ -146,7 +146,7 @@ spec:
                       message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                   nullable: true
                 expires:
-                  description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
+                  description: The latest start of the task. Write a time, or a duration that counts from the moment when the task becomes due. If no worker has started the task by then, it fails with Expired.
                   type: string
                   minLength: 2
                   maxLength: 64
@@ -155,18 +155,18 @@ spec:
                       message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                   nullable: true
                 retry:
-                  description: Run the task again when it failed. When absent, it is run again only if it was lost with its worker.
+                  description: Run the task again when it failed. Without this field, the task runs again only if it was lost with its worker.
                   type: object
                   properties:
                     maxRetries:
-                      description: Attempts after the first one; 3 when absent. Attempts lost with their worker are counted apart.
+                      description: The number of attempts after the first one. The default is 3. Attempts that were lost with their worker are counted separately.
                       type: integer
                       minimum: 0
                       maximum: 1000
                       format: int64
                       nullable: true
                     backoff:
-                      description: The wait before the first retry, doubled for each further one; 1s when absent.
+                      description: The wait before the first retry. It doubles for each further retry. The default is 1s.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -175,7 +175,7 @@ spec:
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
                     maxBackoff:
-                      description: The longest wait between two attempts; 10m when absent.
+                      description: The longest wait between two attempts. The default is 10m.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -184,11 +184,11 @@ spec:
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
                     jitter:
-                      description: Whether each wait is shortened at random, by half at most, so that many retries do not meet; true when absent.
+                      description: Whether each wait is shortened at random by up to half, so that many retries do not start together. The default is true.
                       type: boolean
                       nullable: true
                     for:
-                      description: 'Exceptions to retry after, by the name of their class or one that it is derived from: Timeout, or requests.exceptions.Timeout with its module. Every one when absent. Of classes of your own, Celery workers tell the very name only.'
+                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For your own classes, Celery workers report only the exact class, not its base classes.'
                       minItems: 1
                       maxItems: 64
                       type: array
@@ -198,27 +198,27 @@ spec:
                         pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
                       nullable: true
                     when:
-                      description: 'A condition in CEL over error.type, error.module, error.message and attempt, which is 0 for the first: error.message.contains("503"). When it is false the task is not tried again. It is asked after for.'
+                      description: A condition in CEL, such as error.message.contains("503"). If it is false, the task is not retried. It can use error.type, error.module, error.message and attempt, which is 0 for the first attempt. It is evaluated after the field for.
                       type: string
                       minLength: 1
                       maxLength: 2048
                       nullable: true
                     escalateTo:
-                      description: 'TaskQueue of this namespace for the retries: one whose workers have more memory, say. A task that killed its worker goes there at once.'
+                      description: The TaskQueue for retries, such as one whose workers have more memory. It must be in this namespace. A task that killed its worker goes there at once.
                       type: string
                       minLength: 1
                       maxLength: 253
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                       nullable: true
                     onLost:
-                      description: 'What to do when the task was lost with its worker: run it again, at most 3 times, or Fail for what must not run twice. Retry when absent.'
+                      description: What happens if the task is lost with its worker. Retry, the default, runs it again up to 3 times. Use Fail for a task that must not run twice.
                       type: string
                       enum:
                         - Retry
                         - Fail
                   nullable: true
                 timeLimit:
-                  description: 'The longest an attempt may run: the worker then kills it. Celery''s time_limit.'
+                  description: Celery's time_limit. The worker kills an attempt that runs longer.
                   type: string
                   minLength: 2
                   maxLength: 32
@@ -227,7 +227,7 @@ spec:
                       message: is no duration; write 90s, 10m or 1h30m
                   nullable: true
                 softTimeLimit:
-                  description: When an attempt is told to come to an end by itself; below timeLimit. Celery's soft_time_limit.
+                  description: Celery's soft_time_limit. The worker tells an attempt that runs longer to stop by itself. It must be below timeLimit.
                   type: string
                   minLength: 2
                   maxLength: 32
@@ -236,7 +236,7 @@ spec:
                       message: is no duration; write 90s, 10m or 1h30m
                   nullable: true
                 waitLimit:
-                  description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
+                  description: The longest wait for a worker. It counts from the moment when the attempt is due. After it, the attempt fails with WaitLimitExceeded.
                   type: string
                   minLength: 2
                   maxLength: 32
@@ -245,7 +245,7 @@ spec:
                       message: is no duration; write 90s, 10m or 1h30m
                   nullable: true
                 link:
-                  description: Tasks that are called with the result when this succeeded, as Celery link. The result of this is not changed by them.
+                  description: Callbacks, as Celery link. These tasks get the result when this element has succeeded. They do not change that result.
                   maxItems: 64
                   type: array
                   items:
@@ -268,27 +268,27 @@ spec:
                         description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
-                        description: 'Named arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON for each.'
                         x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       immutable:
-                        description: 'When true the task gets only its own arguments, not the result of the step before: Celery''s .si().'
                         type: boolean
                         nullable: true
+                        description: Celery's .si(). See kubectl explain workflow.spec.immutable.
                       queue:
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
-                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
+                        description: The TaskQueue for the task. See kubectl explain workflow.spec.queue.
                       priority:
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
-                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
+                        description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflow.spec.priority.
                       countdown:
                         type: string
                         minLength: 2
@@ -297,17 +297,16 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
+                        description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                       eta:
-                        description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
                             message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                         nullable: true
+                        description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                       expires:
-                        description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
                         type: string
                         minLength: 2
                         maxLength: 64
@@ -315,6 +314,7 @@ spec:
                           - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
+                        description: The latest start of the task. See kubectl explain workflow.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -378,7 +378,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
+                        description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                       softTimeLimit:
                         type: string
                         minLength: 2
@@ -387,9 +387,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
+                        description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
-                        description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -397,11 +396,12 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                     required:
                       - task
                   nullable: true
                 linkError:
-                  description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error.
+                  description: Errbacks, as Celery link_error. These tasks get (request, exc, traceback) when this element has failed.
                   maxItems: 64
                   type: array
                   items:
@@ -424,27 +424,27 @@ spec:
                         description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
-                        description: 'Named arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON for each.'
                         x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       immutable:
-                        description: 'When true the task gets only its own arguments, not the result of the step before: Celery''s .si().'
                         type: boolean
                         nullable: true
+                        description: Celery's .si(). See kubectl explain workflow.spec.immutable.
                       queue:
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
-                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
+                        description: The TaskQueue for the task. See kubectl explain workflow.spec.queue.
                       priority:
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
-                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
+                        description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflow.spec.priority.
                       countdown:
                         type: string
                         minLength: 2
@@ -453,17 +453,16 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
+                        description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                       eta:
-                        description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
                             message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                         nullable: true
+                        description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                       expires:
-                        description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
                         type: string
                         minLength: 2
                         maxLength: 64
@@ -471,6 +470,7 @@ spec:
                           - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
+                        description: The latest start of the task. See kubectl explain workflow.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -534,7 +534,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
+                        description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                       softTimeLimit:
                         type: string
                         minLength: 2
@@ -543,9 +543,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
+                        description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
-                        description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -553,18 +552,19 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                     required:
                       - task
                   nullable: true
                 chain:
-                  description: 'Elements that run one after the other, each given the result of the one before; the result is that of the last. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
+                  description: 'Elements that run one after the other. Each gets the result of the one before, and the chain returns the last result. A group followed by another element is a chord: that element gets the list of results. A failure skips the rest.'
                   maxItems: 10000
                   type: array
                   items:
                     type: object
                     properties:
                       name:
-                        description: 'A name, unique in the workflow: {$result: name} in args and kwargs of later tasks stands for the result, and when can speak of steps.name.'
+                        description: 'A name that is unique in the Workflow. In args and kwargs of later tasks, {$result: name} stands for the result of this element. A when condition can use steps.name.'
                         type: string
                         minLength: 1
                         maxLength: 63
@@ -573,13 +573,13 @@ spec:
                             message: 'is no name: letters, digits and _ only, and no digit at the front'
                         nullable: true
                       when:
-                        description: 'A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. When it is false this is passed over: its result is the one that came in.'
+                        description: A condition in CEL. It can use result, steps.NAME.result, steps.NAME.state and run. If it is false, the element is passed over, and its input becomes its result.
                         type: string
                         minLength: 1
                         maxLength: 2048
                         nullable: true
                       onFailure:
-                        description: 'Continue: when this failed, go on as if it had returned null. Fail when absent.'
+                        description: What happens if this element fails. With Continue, the Workflow goes on as if the element had returned null. The default is Fail.
                         type: string
                         enum:
                           - Fail
@@ -592,7 +592,7 @@ spec:
                           - rule: self.matches(r"^[^\s*?[\]]+$")
                             message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                         nullable: true
-                        description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
+                        description: The name of a single task. See kubectl explain workflow.spec.task.
                       args:
                         maxItems: 1000
                         type: array
@@ -602,27 +602,27 @@ spec:
                         description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
-                        description: 'Named arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON for each.'
                         x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       immutable:
-                        description: 'When true the task gets only its own arguments, not the result of the step before: Celery''s .si().'
                         type: boolean
                         nullable: true
+                        description: Celery's .si(). See kubectl explain workflow.spec.immutable.
                       queue:
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
-                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
+                        description: The TaskQueue for the task. See kubectl explain workflow.spec.queue.
                       priority:
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
-                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
+                        description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflow.spec.priority.
                       countdown:
                         type: string
                         minLength: 2
@@ -631,17 +631,16 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
+                        description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                       eta:
-                        description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
                             message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                         nullable: true
+                        description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                       expires:
-                        description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
                         type: string
                         minLength: 2
                         maxLength: 64
@@ -649,6 +648,7 @@ spec:
                           - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
+                        description: The latest start of the task. See kubectl explain workflow.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -712,7 +712,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
+                        description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                       softTimeLimit:
                         type: string
                         minLength: 2
@@ -721,9 +721,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
+                        description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
-                        description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -731,6 +730,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                       link:
                         maxItems: 64
                         type: array
@@ -855,7 +855,7 @@ spec:
                           required:
                             - task
                         nullable: true
-                        description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
+                        description: Callbacks, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
                         maxItems: 64
                         type: array
@@ -980,7 +980,7 @@ spec:
                           required:
                             - task
                         nullable: true
-                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
+                        description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       chain:
                         maxItems: 10000
                         type: array
@@ -1128,7 +1128,7 @@ spec:
                             - required:
                                 - map
                         nullable: true
-                        description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
+                        description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
                         maxItems: 250000
                         type: array
@@ -1276,7 +1276,7 @@ spec:
                             - required:
                                 - map
                         nullable: true
-                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
+                        description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
                         type: object
                         properties:
@@ -1573,7 +1573,7 @@ spec:
                           - header
                           - body
                         nullable: true
-                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
+                        description: A group followed by a body. See kubectl explain workflow.spec.chord.
                       map:
                         type: object
                         properties:
@@ -1865,44 +1865,44 @@ spec:
                                   - chord
                             nullable: true
                         nullable: true
-                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
+                        description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
                     description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
                     x-kubernetes-validations:
                       - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                         message: give exactly one of task, chain, group, chord, map
                   nullable: true
                 group:
-                  description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. An empty group is the empty list.
+                  description: Elements that run in parallel. Each gets the same input. The group returns the list of their results, in the order written here. An empty group returns an empty list.
                   maxItems: 250000
                   type: array
                   items:
                     type: object
                     properties:
                       name:
-                        description: 'A name, unique in the workflow: {$result: name} in args and kwargs of later tasks stands for the result, and when can speak of steps.name.'
                         type: string
                         minLength: 1
                         maxLength: 63
                         pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                         nullable: true
+                        description: A name that is unique in the Workflow. See kubectl explain workflow.spec.chain.name.
                       when:
                         type: string
                         minLength: 1
                         maxLength: 2048
                         nullable: true
-                        description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
+                        description: A condition in CEL. See kubectl explain workflow.spec.chain.when.
                       onFailure:
                         type: string
                         enum:
                           - Fail
                           - Continue
-                        description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
+                        description: What happens if this element fails. See kubectl explain workflow.spec.chain.onFailure.
                       task:
                         type: string
                         minLength: 1
                         maxLength: 255
                         pattern: ^[^\s*?[\]]+$
-                        description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
+                        description: The name of a single task. See kubectl explain workflow.spec.task.
                       args:
                         maxItems: 1000
                         type: array
@@ -1912,47 +1912,47 @@ spec:
                         description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
-                        description: 'Named arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON for each.'
                         x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       immutable:
-                        description: 'When true the task gets only its own arguments, not the result of the step before: Celery''s .si().'
                         type: boolean
                         nullable: true
+                        description: Celery's .si(). See kubectl explain workflow.spec.immutable.
                       queue:
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
-                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
+                        description: The TaskQueue for the task. See kubectl explain workflow.spec.queue.
                       priority:
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
-                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
+                        description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflow.spec.priority.
                       countdown:
                         type: string
                         minLength: 2
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
-                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
+                        description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                       eta:
-                        description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
                         maxLength: 64
                         pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                         nullable: true
+                        description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                       expires:
-                        description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
                         type: string
                         minLength: 2
                         maxLength: 64
                         pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                         nullable: true
+                        description: The latest start of the task. See kubectl explain workflow.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -2010,21 +2010,21 @@ spec:
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
-                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
+                        description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                       softTimeLimit:
                         type: string
                         minLength: 2
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
-                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
+                        description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
-                        description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
                         minLength: 2
                         maxLength: 32
                         pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                         nullable: true
+                        description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                       link:
                         maxItems: 64
                         type: array
@@ -2149,7 +2149,7 @@ spec:
                           required:
                             - task
                         nullable: true
-                        description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
+                        description: Callbacks, as Celery link. See kubectl explain workflow.spec.link.
                       linkError:
                         maxItems: 64
                         type: array
@@ -2274,7 +2274,7 @@ spec:
                           required:
                             - task
                         nullable: true
-                        description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
+                        description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
                       chain:
                         maxItems: 10000
                         type: array
@@ -2421,7 +2421,7 @@ spec:
                                 - chord
                             - required:
                                 - map
-                        description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
+                        description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                       group:
                         maxItems: 250000
                         type: array
@@ -2568,7 +2568,7 @@ spec:
                                 - chord
                             - required:
                                 - map
-                        description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
+                        description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                       chord:
                         type: object
                         properties:
@@ -2864,7 +2864,7 @@ spec:
                         required:
                           - header
                           - body
-                        description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
+                        description: A group followed by a body. See kubectl explain workflow.spec.chord.
                       map:
                         type: object
                         properties:
@@ -3137,7 +3137,7 @@ spec:
                               - required:
                                   - chord
                             nullable: true
-                        description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
+                        description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
                     description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
                     oneOf:
                       - required:
@@ -3152,7 +3152,7 @@ spec:
                           - map
                   nullable: true
                 chord:
-                  description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord.'
+                  description: A group followed by a body. The body runs when the whole header has succeeded, and the chord returns the result of the body.
                   type: object
                   properties:
                     header:
@@ -3162,30 +3162,30 @@ spec:
                         type: object
                         properties:
                           name:
-                            description: 'A name, unique in the workflow: {$result: name} in args and kwargs of later tasks stands for the result, and when can speak of steps.name.'
                             type: string
                             minLength: 1
                             maxLength: 63
                             pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                             nullable: true
+                            description: A name that is unique in the Workflow. See kubectl explain workflow.spec.chain.name.
                           when:
                             type: string
                             minLength: 1
                             maxLength: 2048
                             nullable: true
-                            description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
+                            description: A condition in CEL. See kubectl explain workflow.spec.chain.when.
                           onFailure:
                             type: string
                             enum:
                               - Fail
                               - Continue
-                            description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
+                            description: What happens if this element fails. See kubectl explain workflow.spec.chain.onFailure.
                           task:
                             type: string
                             minLength: 1
                             maxLength: 255
                             pattern: ^[^\s*?[\]]+$
-                            description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
+                            description: The name of a single task. See kubectl explain workflow.spec.task.
                           args:
                             maxItems: 1000
                             type: array
@@ -3195,47 +3195,47 @@ spec:
                             description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                           kwargs:
                             type: object
-                            description: 'Named arguments: any JSON for each.'
+                            description: 'Keyword arguments: any JSON for each.'
                             x-kubernetes-preserve-unknown-fields: true
                             nullable: true
                           immutable:
-                            description: 'When true the task gets only its own arguments, not the result of the step before: Celery''s .si().'
                             type: boolean
                             nullable: true
+                            description: Celery's .si(). See kubectl explain workflow.spec.immutable.
                           queue:
                             type: string
                             minLength: 1
                             maxLength: 253
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             nullable: true
-                            description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
+                            description: The TaskQueue for the task. See kubectl explain workflow.spec.queue.
                           priority:
                             type: integer
                             minimum: 0
                             maximum: 9
                             format: int64
                             nullable: true
-                            description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
+                            description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflow.spec.priority.
                           countdown:
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
-                            description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
+                            description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                           eta:
-                            description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                             type: string
                             maxLength: 64
                             pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$
                             nullable: true
+                            description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                           expires:
-                            description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
                             type: string
                             minLength: 2
                             maxLength: 64
                             pattern: ^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$
                             nullable: true
+                            description: The latest start of the task. See kubectl explain workflow.spec.expires.
                           retry:
                             type: object
                             properties:
@@ -3293,21 +3293,21 @@ spec:
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
-                            description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
+                            description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                           softTimeLimit:
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
-                            description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
+                            description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                           waitLimit:
-                            description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                             type: string
                             minLength: 2
                             maxLength: 32
                             pattern: ^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$
                             nullable: true
+                            description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                           link:
                             maxItems: 64
                             type: array
@@ -3432,7 +3432,7 @@ spec:
                               required:
                                 - task
                             nullable: true
-                            description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
+                            description: Callbacks, as Celery link. See kubectl explain workflow.spec.link.
                           linkError:
                             maxItems: 64
                             type: array
@@ -3557,7 +3557,7 @@ spec:
                               required:
                                 - task
                             nullable: true
-                            description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
+                            description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
                           chain:
                             maxItems: 10000
                             type: array
@@ -3704,7 +3704,7 @@ spec:
                                     - chord
                                 - required:
                                     - map
-                            description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
+                            description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                           group:
                             maxItems: 250000
                             type: array
@@ -3851,7 +3851,7 @@ spec:
                                     - chord
                                 - required:
                                     - map
-                            description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
+                            description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                           chord:
                             type: object
                             properties:
@@ -4147,7 +4147,7 @@ spec:
                             required:
                               - header
                               - body
-                            description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
+                            description: A group followed by a body. See kubectl explain workflow.spec.chord.
                           map:
                             type: object
                             properties:
@@ -4420,7 +4420,7 @@ spec:
                                   - required:
                                       - chord
                                 nullable: true
-                            description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
+                            description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
                         description: 'An element: exactly one of task, chain, group, chord and map. Elements can be nested.'
                         oneOf:
                           - required:
@@ -4433,12 +4433,11 @@ spec:
                               - chord
                           - required:
                               - map
-                      description: Elements that run side by side, as in a group.
+                      description: Elements that run in parallel, as in a group.
                     body:
                       type: object
                       properties:
                         name:
-                          description: 'A name, unique in the workflow: {$result: name} in args and kwargs of later tasks stands for the result, and when can speak of steps.name.'
                           type: string
                           minLength: 1
                           maxLength: 63
@@ -4446,18 +4445,19 @@ spec:
                             - rule: self.matches(r"^[A-Za-z_][A-Za-z0-9_]*$")
                               message: 'is no name: letters, digits and _ only, and no digit at the front'
                           nullable: true
+                          description: A name that is unique in the Workflow. See kubectl explain workflow.spec.chain.name.
                         when:
                           type: string
                           minLength: 1
                           maxLength: 2048
                           nullable: true
-                          description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
+                          description: A condition in CEL. See kubectl explain workflow.spec.chain.when.
                         onFailure:
                           type: string
                           enum:
                             - Fail
                             - Continue
-                          description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
+                          description: What happens if this element fails. See kubectl explain workflow.spec.chain.onFailure.
                         task:
                           type: string
                           minLength: 1
@@ -4466,7 +4466,7 @@ spec:
                             - rule: self.matches(r"^[^\s*?[\]]+$")
                               message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                           nullable: true
-                          description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
+                          description: The name of a single task. See kubectl explain workflow.spec.task.
                         args:
                           maxItems: 1000
                           type: array
@@ -4476,27 +4476,27 @@ spec:
                           description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                         kwargs:
                           type: object
-                          description: 'Named arguments: any JSON for each.'
+                          description: 'Keyword arguments: any JSON for each.'
                           x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         immutable:
-                          description: 'When true the task gets only its own arguments, not the result of the step before: Celery''s .si().'
                           type: boolean
                           nullable: true
+                          description: Celery's .si(). See kubectl explain workflow.spec.immutable.
                         queue:
                           type: string
                           minLength: 1
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           nullable: true
-                          description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
+                          description: The TaskQueue for the task. See kubectl explain workflow.spec.queue.
                         priority:
                           type: integer
                           minimum: 0
                           maximum: 9
                           format: int64
                           nullable: true
-                          description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
+                          description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflow.spec.priority.
                         countdown:
                           type: string
                           minLength: 2
@@ -4505,17 +4505,16 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
-                          description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
+                          description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                         eta:
-                          description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                           type: string
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
                               message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                           nullable: true
+                          description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                         expires:
-                          description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
                           type: string
                           minLength: 2
                           maxLength: 64
@@ -4523,6 +4522,7 @@ spec:
                             - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
                               message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                           nullable: true
+                          description: The latest start of the task. See kubectl explain workflow.spec.expires.
                         retry:
                           type: object
                           properties:
@@ -4586,7 +4586,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
-                          description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
+                          description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                         softTimeLimit:
                           type: string
                           minLength: 2
@@ -4595,9 +4595,8 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
-                          description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
+                          description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                         waitLimit:
-                          description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -4605,6 +4604,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                         link:
                           maxItems: 64
                           type: array
@@ -4729,7 +4729,7 @@ spec:
                             required:
                               - task
                           nullable: true
-                          description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
+                          description: Callbacks, as Celery link. See kubectl explain workflow.spec.link.
                         linkError:
                           maxItems: 64
                           type: array
@@ -4854,7 +4854,7 @@ spec:
                             required:
                               - task
                           nullable: true
-                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
+                          description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
                         chain:
                           maxItems: 10000
                           type: array
@@ -5002,7 +5002,7 @@ spec:
                               - required:
                                   - map
                           nullable: true
-                          description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
+                          description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                         group:
                           maxItems: 250000
                           type: array
@@ -5150,7 +5150,7 @@ spec:
                               - required:
                                   - map
                           nullable: true
-                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
+                          description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                         chord:
                           type: object
                           properties:
@@ -5447,7 +5447,7 @@ spec:
                             - header
                             - body
                           nullable: true
-                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
+                          description: A group followed by a body. See kubectl explain workflow.spec.chord.
                         map:
                           type: object
                           properties:
@@ -5739,8 +5739,8 @@ spec:
                                     - chord
                               nullable: true
                           nullable: true
-                          description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items. See kubectl explain workflow.spec.map.
-                      description: The element that runs once every element of the header succeeded; it is given the list of their results in the order of the header.
+                          description: Runs a task or an element for every item of a list. See kubectl explain workflow.spec.map.
+                      description: The element that runs when every element of the header has succeeded. It gets the list of their results, in the order of the header.
                       x-kubernetes-validations:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) + (has(self.map) ? 1 : 0) == 1'
                           message: give exactly one of task, chain, group, chord, map
@@ -5749,11 +5749,11 @@ spec:
                     - body
                   nullable: true
                 map:
-                  description: One task, or one element, run for every item of a list; the result is the list of the results, in the order of the items.
+                  description: Runs a task or an element for every item of a list. The map returns the list of results, in the order of the items.
                   type: object
                   properties:
                     task:
-                      description: 'The task to call for every item, with its own fields beside it: the item comes first, then args.'
+                      description: The task to call for every item. It gets the item first, then args. The other fields of the task stand beside it.
                       type: string
                       minLength: 1
                       maxLength: 255
@@ -5770,7 +5770,7 @@ spec:
                       nullable: true
                     kwargs:
                       type: object
-                      description: 'Named arguments: any JSON for each.'
+                      description: 'Keyword arguments: any JSON for each.'
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                     queue:
@@ -5779,14 +5779,14 @@ spec:
                       maxLength: 253
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                       nullable: true
-                      description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
+                      description: The TaskQueue for the task. See kubectl explain workflow.spec.queue.
                     priority:
                       type: integer
                       minimum: 0
                       maximum: 9
                       format: int64
                       nullable: true
-                      description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
+                      description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflow.spec.priority.
                     countdown:
                       type: string
                       minLength: 2
@@ -5795,17 +5795,16 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
-                      description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
+                      description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                     eta:
-                      description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                       type: string
                       maxLength: 64
                       x-kubernetes-validations:
                         - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
                           message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                       nullable: true
+                      description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                     expires:
-                      description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
                       type: string
                       minLength: 2
                       maxLength: 64
@@ -5813,6 +5812,7 @@ spec:
                         - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
                           message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                       nullable: true
+                      description: The latest start of the task. See kubectl explain workflow.spec.expires.
                     retry:
                       type: object
                       properties:
@@ -5876,7 +5876,7 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
-                      description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
+                      description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                     softTimeLimit:
                       type: string
                       minLength: 2
@@ -5885,9 +5885,8 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
-                      description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
+                      description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                     waitLimit:
-                      description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -5895,22 +5894,23 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
+                      description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                     over:
-                      description: The items, any JSON. Without over and range the items are the result of the step before, a list.
+                      description: 'The items: any JSON. Without over and range, the items are the result of the previous step, which must be a list.'
                       maxItems: 100000
                       type: array
                       items:
                         x-kubernetes-preserve-unknown-fields: true
                       nullable: true
                     range:
-                      description: 'Integers as items: {start, stop, step} as in Python, start 0 and step 1 unless given; or stop alone.'
+                      description: Integers as items, like Python's range. Write {start, stop, step}, or only the number for stop. By default, start is 0 and step is 1.
                       x-kubernetes-preserve-unknown-fields: true
                     unpack:
-                      description: 'When true every item is a list, and its entries are the arguments: Celery''s starmap.'
+                      description: Celery's starmap. If true, every item is a list, and its entries are the arguments.
                       type: boolean
                       nullable: true
                     chunk:
-                      description: Send so many items with one message, which one worker runs in turn; with task only, without args, kwargs.
+                      description: The number of items in one message. One worker runs them one after the other. It needs task, and cannot be combined with args or kwargs.
                       type: integer
                       minimum: 1
                       maximum: 100000
@@ -5920,7 +5920,6 @@ spec:
                       type: object
                       properties:
                         name:
-                          description: 'A name, unique in the workflow: {$result: name} in args and kwargs of later tasks stands for the result, and when can speak of steps.name.'
                           type: string
                           minLength: 1
                           maxLength: 63
@@ -5928,18 +5927,19 @@ spec:
                             - rule: self.matches(r"^[A-Za-z_][A-Za-z0-9_]*$")
                               message: 'is no name: letters, digits and _ only, and no digit at the front'
                           nullable: true
+                          description: A name that is unique in the Workflow. See kubectl explain workflow.spec.chain.name.
                         when:
                           type: string
                           minLength: 1
                           maxLength: 2048
                           nullable: true
-                          description: A condition in CEL over result, steps.NAME.result, steps.NAME.state and run. See kubectl explain workflow.spec.chain.when.
+                          description: A condition in CEL. See kubectl explain workflow.spec.chain.when.
                         onFailure:
                           type: string
                           enum:
                             - Fail
                             - Continue
-                          description: 'Continue: when this failed, go on as if it had returned null. See kubectl explain workflow.spec.chain.onFailure.'
+                          description: What happens if this element fails. See kubectl explain workflow.spec.chain.onFailure.
                         task:
                           type: string
                           minLength: 1
@@ -5948,7 +5948,7 @@ spec:
                             - rule: self.matches(r"^[^\s*?[\]]+$")
                               message: 'is no task name: it may not hold blanks or any of * ? [ ]'
                           nullable: true
-                          description: 'A single task: its name, exactly as the workers registered it. See kubectl explain workflow.spec.task.'
+                          description: The name of a single task. See kubectl explain workflow.spec.task.
                         args:
                           maxItems: 1000
                           type: array
@@ -5958,27 +5958,27 @@ spec:
                           description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                         kwargs:
                           type: object
-                          description: 'Named arguments: any JSON for each.'
+                          description: 'Keyword arguments: any JSON for each.'
                           x-kubernetes-preserve-unknown-fields: true
                           nullable: true
                         immutable:
-                          description: 'When true the task gets only its own arguments, not the result of the step before: Celery''s .si().'
                           type: boolean
                           nullable: true
+                          description: Celery's .si(). See kubectl explain workflow.spec.immutable.
                         queue:
                           type: string
                           minLength: 1
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           nullable: true
-                          description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
+                          description: The TaskQueue for the task. See kubectl explain workflow.spec.queue.
                         priority:
                           type: integer
                           minimum: 0
                           maximum: 9
                           format: int64
                           nullable: true
-                          description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
+                          description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflow.spec.priority.
                         countdown:
                           type: string
                           minLength: 2
@@ -5987,17 +5987,16 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
-                          description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
+                          description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                         eta:
-                          description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                           type: string
                           maxLength: 64
                           x-kubernetes-validations:
                             - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
                               message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                           nullable: true
+                          description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                         expires:
-                          description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
                           type: string
                           minLength: 2
                           maxLength: 64
@@ -6005,6 +6004,7 @@ spec:
                             - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
                               message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                           nullable: true
+                          description: The latest start of the task. See kubectl explain workflow.spec.expires.
                         retry:
                           type: object
                           properties:
@@ -6068,7 +6068,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
-                          description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
+                          description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                         softTimeLimit:
                           type: string
                           minLength: 2
@@ -6077,9 +6077,8 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
-                          description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
+                          description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                         waitLimit:
-                          description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                           type: string
                           minLength: 2
                           maxLength: 32
@@ -6087,6 +6086,7 @@ spec:
                             - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                               message: is no duration; write 90s, 10m or 1h30m
                           nullable: true
+                          description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                         link:
                           maxItems: 64
                           type: array
@@ -6211,7 +6211,7 @@ spec:
                             required:
                               - task
                           nullable: true
-                          description: Tasks that are called with the result when this succeeded, as Celery link. See kubectl explain workflow.spec.link.
+                          description: Callbacks, as Celery link. See kubectl explain workflow.spec.link.
                         linkError:
                           maxItems: 64
                           type: array
@@ -6336,7 +6336,7 @@ spec:
                             required:
                               - task
                           nullable: true
-                          description: Tasks that are called with (request, exc, traceback) when this failed, as Celery link_error. See kubectl explain workflow.spec.linkError.
+                          description: Errbacks, as Celery link_error. See kubectl explain workflow.spec.linkError.
                         chain:
                           maxItems: 10000
                           type: array
@@ -6484,7 +6484,7 @@ spec:
                               - required:
                                   - map
                           nullable: true
-                          description: Elements that run one after the other, each given the result of the one before; the result is that of the last. See kubectl explain workflow.spec.chain.
+                          description: Elements that run one after the other. See kubectl explain workflow.spec.chain.
                         group:
                           maxItems: 250000
                           type: array
@@ -6632,7 +6632,7 @@ spec:
                               - required:
                                   - map
                           nullable: true
-                          description: Elements that run side by side, each given the same input; the result is the list of their results, in the order written here. See kubectl explain workflow.spec.group.
+                          description: Elements that run in parallel. See kubectl explain workflow.spec.group.
                         chord:
                           type: object
                           properties:
@@ -6929,8 +6929,8 @@ spec:
                             - header
                             - body
                           nullable: true
-                          description: 'A group with something to do afterwards: the body runs once the whole header succeeded, and its result is the result of the chord. See kubectl explain workflow.spec.chord.'
-                      description: 'Instead of task: an element, a chain say, that is run for every item, with the item as its input.'
+                          description: A group followed by a body. See kubectl explain workflow.spec.chord.
+                      description: 'Instead of task: an element to run for every item, such as a chain. It gets the item as its input.'
                       x-kubernetes-validations:
                         - rule: '(has(self.task) ? 1 : 0) + (has(self.chain) ? 1 : 0) + (has(self.group) ? 1 : 0) + (has(self.chord) ? 1 : 0) == 1'
                           message: give exactly one of task, chain, group, chord
@@ -6944,7 +6944,7 @@ spec:
                       message: give either countdown or eta
                   nullable: true
                 finally:
-                  description: Tasks that run once at the very end, whatever happened; each is given {state, reason, failed} as its first argument, unless immutable is true.
+                  description: Tasks that run once at the very end, whatever the outcome. Each gets {state, reason, failed} as its first argument, unless immutable is true.
                   maxItems: 64
                   type: array
                   items:
@@ -6967,27 +6967,27 @@ spec:
                         description: 'Positional arguments: any JSON. See kubectl explain workflow.spec.args.'
                       kwargs:
                         type: object
-                        description: 'Named arguments: any JSON for each.'
+                        description: 'Keyword arguments: any JSON for each.'
                         x-kubernetes-preserve-unknown-fields: true
                         nullable: true
                       immutable:
-                        description: 'When true the task gets only its own arguments, not the result of the step before: Celery''s .si().'
                         type: boolean
                         nullable: true
+                        description: Celery's .si(). See kubectl explain workflow.spec.immutable.
                       queue:
                         type: string
                         minLength: 1
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         nullable: true
-                        description: TaskQueue of this namespace to send the task to. See kubectl explain workflow.spec.queue.
+                        description: The TaskQueue for the task. See kubectl explain workflow.spec.queue.
                       priority:
                         type: integer
                         minimum: 0
                         maximum: 9
                         format: int64
                         nullable: true
-                        description: 9 is the most urgent, 0 the least, on every broker. See kubectl explain workflow.spec.priority.
+                        description: From 0 to 9, where 9 is the most urgent. See kubectl explain workflow.spec.priority.
                       countdown:
                         type: string
                         minLength: 2
@@ -6996,17 +6996,16 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: Run the task so long after it became due, 90s say. See kubectl explain workflow.spec.countdown.
+                        description: A delay, such as 90s. See kubectl explain workflow.spec.countdown.
                       eta:
-                        description: Run the task not before this moment, such as 2027-01-31T08:00:00Z.
                         type: string
                         maxLength: 64
                         x-kubernetes-validations:
                           - rule: self.matches(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$")
                             message: is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00
                         nullable: true
+                        description: The earliest time to run the task. See kubectl explain workflow.spec.eta.
                       expires:
-                        description: 'The task fails with Expired if no worker began it by then: so long after it became due, or a moment.'
                         type: string
                         minLength: 2
                         maxLength: 64
@@ -7014,6 +7013,7 @@ spec:
                           - rule: self.matches(r"^((\d{1,9}(\.\d{1,9})?(ms|s|m|h))+|\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d))$")
                             message: is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z
                         nullable: true
+                        description: The latest start of the task. See kubectl explain workflow.spec.expires.
                       retry:
                         type: object
                         properties:
@@ -7077,7 +7077,7 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: 'The longest an attempt may run: the worker then kills it. See kubectl explain workflow.spec.timeLimit.'
+                        description: Celery's time_limit. See kubectl explain workflow.spec.timeLimit.
                       softTimeLimit:
                         type: string
                         minLength: 2
@@ -7086,9 +7086,8 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
-                        description: When an attempt is told to come to an end by itself; below timeLimit. See kubectl explain workflow.spec.softTimeLimit.
+                        description: Celery's soft_time_limit. See kubectl explain workflow.spec.softTimeLimit.
                       waitLimit:
-                        description: The longest an attempt may wait for a worker once it is due; then it fails with WaitLimitExceeded.
                         type: string
                         minLength: 2
                         maxLength: 32
@@ -7096,18 +7095,19 @@ spec:
                           - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|s|m|h))+$")
                             message: is no duration; write 90s, 10m or 1h30m
                         nullable: true
+                        description: The longest wait for a worker. See kubectl explain workflow.spec.waitLimit.
                     required:
                       - task
                   nullable: true
                 defaultQueue:
-                  description: TaskQueue of this namespace for tasks that name no queue and that no route takes; the TaskQueue named default when absent.
+                  description: The TaskQueue for tasks that name no queue and match no route. It must be in this namespace. Without this field, it is the TaskQueue named default.
                   type: string
                   minLength: 1
                   maxLength: 253
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                   nullable: true
                 deadline:
-                  description: The longest the run may take from its beginning, 2h say; then what has not ended is cancelled, and the run fails with DeadlineExceeded. May be changed.
+                  description: The longest time from the start of the run to its end, such as 2h. After it, all unfinished tasks are cancelled, and the run fails with DeadlineExceeded. May be changed.
                   type: string
                   minLength: 2
                   maxLength: 32
@@ -7116,7 +7116,7 @@ spec:
                       message: is no duration; write 90s, 10m or 1h30m
                   nullable: true
                 ttlAfterFinished:
-                  description: Delete the Workflow so long after it ended; it stays for ever when absent. May be changed.
+                  description: How long the Workflow is kept after it has ended. Without this field, it is never deleted. May be changed.
                   type: string
                   minLength: 2
                   maxLength: 32
@@ -7125,29 +7125,29 @@ spec:
                       message: is no duration; write 90s, 10m or 1h30m
                   nullable: true
                 suspend:
-                  description: When true no further task is sent out; what is with the workers goes on. May be changed.
+                  description: If true, no more tasks are sent. Tasks that were already sent continue. May be changed.
                   type: boolean
                   nullable: true
                 cancel:
-                  description: When true what waits is withdrawn and what runs is asked to stop; linkError and finally still run. It stays true, unless retryFailed is raised at the same time. May be changed.
+                  description: If true, waiting tasks are withdrawn and running tasks are asked to stop. linkError and finally still run. May be changed, but goes back to false only if retryFailed is raised at the same time.
                   type: boolean
                   nullable: true
                 retryFailed:
-                  description: Each raise of this number, once the run has ended, runs what failed, was lost or cancelled again. It never falls. May be changed.
+                  description: Raise this number after the run has ended to run its failed, lost and cancelled tasks again. May be changed, but never lowered.
                   type: integer
                   minimum: 0
                   maximum: 4094
                   format: int64
                   nullable: true
                 maxParallel:
-                  description: Tasks of this run that may be with the workers, waiting or running, at the same time; any number when absent.
+                  description: The maximum number of tasks of this run that are queued or running at the same time. The default is no limit.
                   type: integer
                   minimum: 1
                   maximum: 250000
                   format: int64
                   nullable: true
                 showResult:
-                  description: Whether status shows a small final result, what tasks report while they run, and the messages of their errors; of an error only its type when false. True when absent.
+                  description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.
                   type: boolean
                   nullable: true
               description: 'The work to run: exactly one of task, chain, group, chord and map, and the fields for the whole run. Only suspend, cancel, retryFailed, deadline and ttlAfterFinished can be changed once the Workflow exists. The API server checks two levels of nested elements. The operator checks deeper levels and reports mistakes in the condition Succeeded.'
@@ -7168,12 +7168,12 @@ spec:
               type: object
               properties:
                 observedGeneration:
-                  description: The metadata.generation the operator last looked at; older than the current one means that status is out of date.
+                  description: The metadata.generation that the operator saw last. If the object has a newer one, status is out of date.
                   type: integer
                   minimum: 0
                   format: int64
                 conditions:
-                  description: Succeeded is Unknown while the workflow runs, then True or False; its reason is the state.
+                  description: Succeeded is Unknown while the Workflow runs, and then True or False. Its reason is the state.
                   maxItems: 16
                   type: array
                   items:
@@ -7189,24 +7189,24 @@ spec:
                           - 'True'
                           - 'False'
                           - Unknown
-                        description: Whether the statement holds; Unknown while it is not decided yet.
+                        description: Whether the statement holds. Unknown means that it is not decided yet.
                       reason:
                         type: string
                         minLength: 1
                         maxLength: 1024
                         pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
-                        description: One CamelCase word for why; stable, so that scripts may compare it.
+                        description: The cause, as one CamelCase word. It is stable, so scripts can compare it.
                       message:
                         type: string
                         maxLength: 32768
-                        description: 'The same for a person: what is the case, and the way out when something is wrong.'
+                        description: The cause in a sentence, with the remedy if something is wrong.
                       lastTransitionTime:
                         type: string
                         maxLength: 64
                         format: date-time
                         description: When status last changed.
                       observedGeneration:
-                        description: The metadata.generation this was judged on; older than the current one means that it is out of date.
+                        description: The metadata.generation that this condition describes. If the object has a newer one, the condition is out of date.
                         type: integer
                         minimum: 0
                         format: int64
@@ -7225,21 +7225,21 @@ spec:
                   maxLength: 64
                   pattern: ^[A-Z][A-Za-z]*$
                 progress:
-                  description: Finished tasks of all tasks, such as 3/5.
+                  description: Finished tasks and all tasks, such as 3/5.
                   type: string
                   maxLength: 64
                 detailedProgress:
-                  description: The same while running tasks report how far they are, with that in percent, such as 3/5 40%; of several tasks their mean. At most 30 s old, unless very many Workflows report at once.
+                  description: Like progress, with the percentage that running tasks report, such as 3/5 40%. For several tasks it is their mean. Absent while no running task reports progress. It is at most 30 s old, unless very many Workflows report at once.
                   type: string
                   maxLength: 64
                 done:
-                  description: Tasks that are finished, well or not.
+                  description: Tasks that have finished, successfully or not.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 total:
-                  description: Tasks in all.
+                  description: The total number of tasks.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
@@ -7257,29 +7257,29 @@ spec:
                   maximum: 2147483647
                   format: int64
                 held:
-                  description: 'Tasks that are due and not sent: until workers are near, by maxParallel or suspend, or because no queue takes them.'
+                  description: Tasks that are due and not sent. The cause is that no worker can start them soon, that maxParallel or suspend holds them back, or that no queue takes them.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 nextDueAt:
-                  description: When the next task begins, if nothing runs and only a countdown, an eta or a retry is waited for.
+                  description: When the next task starts. Present only if nothing runs, and the Workflow waits for a countdown, an eta or a retry.
                   type: string
                   maxLength: 64
                   format: date-time
                 expectedEnd:
-                  description: When it will probably end, from earlier runs with the same steps; absent while that is unknown.
+                  description: The expected end, estimated from earlier runs with the same steps. Absent while it is not known.
                   type: string
                   maxLength: 64
                   format: date-time
                 silentWorker:
-                  description: The worker that has a task of it and says nothing, of several the first.
+                  description: A worker that has a task of this Workflow and no longer reports. If there are several, this is the first.
                   type: object
                   properties:
                     path:
                       type: string
                       maxLength: 512
-                      description: Where the element of the task stands in spec.
+                      description: The path of the task's element in spec.
                     pod:
                       type: string
                       maxLength: 253
@@ -7287,14 +7287,14 @@ spec:
                     node:
                       type: string
                       maxLength: 253
-                      description: Its node.
+                      description: The node of the worker.
                     since:
                       type: string
                       maxLength: 64
                       format: date-time
-                      description: When it was last heard of.
+                      description: When the worker last reported.
                     againAt:
-                      description: When its tasks go back to their queues, if neither worker nor node is heard of until then. Absent while the node answers.
+                      description: When its tasks go back to their queues, unless the worker or its node reports before then. Absent while the node answers.
                       type: string
                       maxLength: 64
                       format: date-time
@@ -7304,49 +7304,49 @@ spec:
                     - node
                     - since
                 pausedQueue:
-                  description: The TaskQueue in which tasks of it wait because its spec.paused is true.
+                  description: A TaskQueue in which tasks of this Workflow wait because its spec.paused is true.
                   type: string
                   maxLength: 253
                 unservedQueue:
-                  description: The TaskQueue in which tasks of it wait for a worker, where no WorkerPool serves that queue and nobody has taken anything from it for 10 s.
+                  description: A TaskQueue in which tasks of this Workflow wait for a worker. No WorkerPool serves the queue, and no worker has taken from it for 10 s.
                   type: string
                   maxLength: 253
                 stuckPool:
-                  description: The WorkerPool for whose pods tasks of it wait, where nobody has taken anything from their queue for 10 s and no WorkerPool that serves it can run its pods. The condition Succeeded says why.
+                  description: A WorkerPool whose pods are needed by waiting tasks of this Workflow. No worker has taken from their queue for 10 s, and no WorkerPool that serves it can run its pods. The condition Succeeded says why.
                   type: string
                   maxLength: 253
                 step:
-                  description: 'What is running now: its name where it has one, else its task.'
+                  description: 'The step that is running now: its name if it has one, otherwise its task.'
                   type: string
                   maxLength: 512
                 startedAt:
-                  description: When the operator took up the workflow.
+                  description: When the operator started the Workflow.
                   type: string
                   maxLength: 64
                   format: date-time
                 finishedAt:
-                  description: When it ended; gone again when retryFailed begins a new round.
+                  description: When the Workflow ended. It is removed when retryFailed begins a new round.
                   type: string
                   maxLength: 64
                   format: date-time
                 failedHandler:
-                  description: 'The callback, errback or clean-up that failed: its task, and how many others did, such as clean_up +1. The outcome of the workflow stays what it is; handlers tells more.'
+                  description: The task of a callback, errback or clean-up that failed, with the number of other failed ones, such as clean_up +1. It does not change the outcome of the Workflow. The field handlers has the details.
                   type: string
                   maxLength: 512
                 duration:
-                  description: From start to end, such as 1m3s; set at the end.
+                  description: The time from start to end, such as 1m3s. It is set at the end.
                   type: string
                   maxLength: 32
                 result:
-                  description: The final result when it is small. A larger one is found under resultTaskId.
+                  description: The final result, if it is small. Use resultTaskId to get a larger one.
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 resultTaskId:
-                  description: 'The Celery task id that holds the final result: celery''s AsyncResult finds it.'
+                  description: The Celery task id of the final result. Celery's AsyncResult finds the result by this id.
                   type: string
                   maxLength: 255
                 home:
-                  description: Where the run is kept while it lives; it never moves.
+                  description: The Redis that stores the live run. A run never moves to another one.
                   type: object
                   properties:
                     connection:
@@ -7361,29 +7361,29 @@ spec:
                     - connection
                     - runId
                 run:
-                  description: The twelve hex digits with which every task id of this run begins.
+                  description: The first twelve hex digits of every task id of this run.
                   type: string
                   maxLength: 12
                   pattern: ^[0-9a-f]{12}$
                 round:
-                  description: 'The round of the run, a part of its task ids: raised by retryFailed and by loss of data, from 0.'
+                  description: The round of the run, counted from 0. retryFailed and a loss of data raise it. It is part of the task ids.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 retried:
-                  description: The value of spec.retryFailed that the latest round answered; a greater one asks for another round.
+                  description: The value of spec.retryFailed that the latest round answered. A greater value in spec asks for another round.
                   type: integer
                   minimum: 0
                   maximum: 2147483647
                   format: int64
                 rev:
-                  description: The run's revision when this status was written; every change of the run raises it.
+                  description: The run's revision when this status was written. Every change of the run raises it.
                   type: integer
                   minimum: 0
                   format: int64
                 steps:
-                  description: 'The steps worth showing: those that run or went wrong first. Not all of them in a large workflow.'
+                  description: The steps of the run. Running and failed steps take precedence. A large Workflow shows only some steps.
                   maxItems: 100
                   type: array
                   items:
@@ -7393,60 +7393,60 @@ spec:
                         type: integer
                         minimum: 0
                         maximum: 2147483647
-                        description: 'The step''s number: the place of its element in the tree as written, counted from the root.'
+                        description: 'The step''s number: the position of its element in the tree as written, counted from the root.'
                         format: int64
                       path:
                         type: string
                         maxLength: 512
-                        description: Where the element stands in spec, such as spec.chain[2].group[0].
+                        description: The path of the element in spec, such as spec.chain[2].group[0].
                       name:
                         description: The name that the element was given in spec.
                         type: string
                         maxLength: 63
                       task:
-                        description: The task's name; absent for an element that is no task.
+                        description: The task's name. Absent if the element is not a task.
                         type: string
                         maxLength: 255
                       state:
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
-                        description: 'What became of the step so far. Waiting: for what comes before it. Scheduled: for its time. Held: it is due and not sent yet. Queued: no worker was seen to begin it. Running. Retrying: its worker tries again by itself. Succeeded. Failed. Continued: it failed, and onFailure says to go on. Lost: with its worker. PassedOver: its condition did not hold. Skipped: what it needs failed. Cancelled.'
+                        description: 'The state of the step. Waiting: it waits for earlier steps. Scheduled: it waits for its time. Held: it is due and not sent yet. Queued: no worker was seen to start it. Running: a worker runs it. Retrying: its worker retries it by itself. Succeeded and Failed: it has ended. Continued: it failed, and onFailure says to go on. Lost: it was lost with its worker. PassedOver: its condition was false. Skipped: a step that it needs failed. Cancelled: it was cancelled.'
                       member:
-                        description: 'Of a map of which a single task is left under way: the member that it is of, whose worker is shown.'
+                        description: 'For a map with only one task still under way: the member of that task. The worker shown is the one of this task.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       attempt:
-                        description: How often it was started again; 0 for the first time.
+                        description: How often the task was started again. It is 0 for the first attempt.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       taskId:
-                        description: The Celery task id of the latest attempt; celery's AsyncResult finds its result by it.
+                        description: The Celery task id of the latest attempt. Celery's AsyncResult finds the result by this id.
                         type: string
                         maxLength: 255
                       dueAt:
-                        description: 'Of a task that waits for its time: when it is due, by countdown, eta or the backoff of a retry.'
+                        description: 'For a scheduled task: when it is due, by countdown, eta or the backoff of a retry.'
                         type: string
                         maxLength: 64
                         format: date-time
                       lastError:
-                        description: 'Of a task that is tried again: how its last attempt ended, as type and message. Not kept over a restart of the operator.'
+                        description: 'For a task that is retried: the type and message of its last error. It is lost when the operator restarts.'
                         type: string
                         maxLength: 256
                       report:
-                        description: 'The state that the running task itself reported last, with update_state: PROGRESS, say.'
+                        description: The last state that the running task reported with update_state, such as PROGRESS.
                         type: string
                         maxLength: 64
                       progress:
-                        description: 'How far it is, such as 30/100: what the running task reported as done (or current) and total; of a map, its ended members of all.'
+                        description: The progress, such as 30/100. For a running task, these are the values done (or current) and total that it reported. For a map, they are its ended members and all its members.
                         type: string
                         maxLength: 64
                       queue:
-                        description: The TaskQueue in which it waits or from which it was taken; absent when it succeeded.
+                        description: The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -7454,7 +7454,7 @@ spec:
                         type: string
                         maxLength: 253
                       worker:
-                        description: 'The pod that runs it or ran it, for kubectl logs; of a worker that is no pod of a WorkerPool its nodename. Absent while it is not known: of a task that succeeded within a second, say.'
+                        description: The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools appears with its nodename. Absent while it is not known, such as for a task that succeeded within a second.
                         type: string
                         maxLength: 320
                     required:
@@ -7463,7 +7463,7 @@ spec:
                       - state
                   x-kubernetes-list-type: atomic
                 failures:
-                  description: The failures worth reading, in the order in which their tasks are written. Not all of them when there are many.
+                  description: The failures, in the order of their tasks in spec. If there are many, only some are shown.
                   maxItems: 20
                   type: array
                   items:
@@ -7478,7 +7478,7 @@ spec:
                       path:
                         type: string
                         maxLength: 512
-                        description: Where the element stands in spec.
+                        description: The path of the element in spec.
                       name:
                         description: The name that the element was given in spec.
                         type: string
@@ -7488,25 +7488,25 @@ spec:
                         type: string
                         maxLength: 255
                       attempt:
-                        description: How often it was started again before; absent for the first time.
+                        description: How often the task had been started again. Absent for the first attempt.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       member:
-                        description: 'Of a task inside a map, the member of the map: its item, or its chunk where the map has chunks.'
+                        description: 'For a task inside a map: the member of the map. A member is an item, or a chunk if the map has chunks.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       item:
-                        description: The item of the map that failed, counted from 0 in the order of its list; of a chunk its first item.
+                        description: The index of the map's item that failed, counted from 0. For a chunk, it is the index of its first item.
                         type: integer
                         minimum: 0
                         maximum: 2147483647
                         format: int64
                       items:
-                        description: 'Of a chunk: how many items it has, one of which failed.'
+                        description: 'For a chunk: its number of items. One of them failed.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -7520,11 +7520,11 @@ spec:
                         maxLength: 255
                         description: The type of the error, such as ValueError.
                       message:
-                        description: The beginning of its message.
+                        description: The beginning of the error message.
                         type: string
                         maxLength: 1024
                       queue:
-                        description: The TaskQueue in which it waits or from which it was taken; absent when it succeeded.
+                        description: The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -7532,7 +7532,7 @@ spec:
                         type: string
                         maxLength: 253
                       worker:
-                        description: 'The pod that runs it or ran it, for kubectl logs; of a worker that is no pod of a WorkerPool its nodename. Absent while it is not known: of a task that succeeded within a second, say.'
+                        description: The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools appears with its nodename. Absent while it is not known, such as for a task that succeeded within a second.
                         type: string
                         maxLength: 320
                     required:
@@ -7540,7 +7540,7 @@ spec:
                       - path
                       - type
                 notStopped:
-                  description: Tasks that were asked to stop, by cancel or deadline, and had not after 30 s. Not all of them when there are many.
+                  description: Tasks that were still running 30 s after cancel or deadline asked them to stop. If there are many, only some are shown.
                   maxItems: 20
                   type: array
                   items:
@@ -7555,7 +7555,7 @@ spec:
                       path:
                         type: string
                         maxLength: 512
-                        description: Where the element stands in spec.
+                        description: The path of the element in spec.
                       name:
                         description: The name that the element was given in spec.
                         type: string
@@ -7565,7 +7565,7 @@ spec:
                         maxLength: 255
                         description: The task's name.
                       member:
-                        description: 'Of a task inside a map, the member of the map: its item, or its chunk where the map has chunks.'
+                        description: 'For a task inside a map: the member of the map. A member is an item, or a chunk if the map has chunks.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -7573,9 +7573,9 @@ spec:
                       taskId:
                         type: string
                         maxLength: 255
-                        description: The Celery task id of the attempt that goes on.
+                        description: The Celery task id of the attempt that is still running.
                       queue:
-                        description: The TaskQueue in which it waits or from which it was taken; absent when it succeeded.
+                        description: The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -7583,7 +7583,7 @@ spec:
                         type: string
                         maxLength: 253
                       worker:
-                        description: 'The pod that runs it or ran it, for kubectl logs; of a worker that is no pod of a WorkerPool its nodename. Absent while it is not known: of a task that succeeded within a second, say.'
+                        description: The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools appears with its nodename. Absent while it is not known, such as for a task that succeeded within a second.
                         type: string
                         maxLength: 320
                     required:
@@ -7592,33 +7592,33 @@ spec:
                       - task
                       - taskId
                 lost:
-                  description: What was lost with data of Redis so far; absent when nothing was.
+                  description: The cost of data losses in Redis so far. Absent if no data was lost.
                   type: object
                   properties:
                     times:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: How often the Redis of the run was found to have lost data of it.
+                      description: How often Redis was found to have lost data of this run.
                       format: int64
                     sentAgain:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Tasks that were sent and not finished when it did, and were sent again.
+                      description: Tasks that were sent again because they were unfinished when Redis lost the data.
                       format: int64
                     runAgain:
                       type: integer
                       minimum: 0
                       maximum: 2147483647
-                      description: Tasks that had finished and ran again, because their result was needed and gone.
+                      description: Finished tasks that ran again because their result was lost and still needed.
                       format: int64
                   required:
                     - times
                     - sentAgain
                     - runAgain
                 handlers:
-                  description: What became of link, linkError and finally; within a map, of those that failed.
+                  description: The states of the tasks in link, linkError and finally. Inside a map, only failed ones are shown.
                   maxItems: 100
                   type: array
                   items:
@@ -7630,17 +7630,17 @@ spec:
                           - Link
                           - LinkError
                           - Finally
-                        description: What it was called for.
+                        description: The kind of handler.
                       path:
                         type: string
                         maxLength: 512
-                        description: Where it stands in spec.
+                        description: The path of the handler in spec.
                       task:
                         type: string
                         maxLength: 255
                         description: The task's name.
                       member:
-                        description: 'Of a task inside a map, the member of the map: its item, or its chunk where the map has chunks.'
+                        description: 'For a task inside a map: the member of the map. A member is an item, or a chunk if the map has chunks.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647
@@ -7649,13 +7649,13 @@ spec:
                         type: string
                         maxLength: 64
                         pattern: ^[A-Z][A-Za-z]*$
-                        description: What became of it.
+                        description: The state of the handler.
                       taskId:
                         description: Its Celery task id.
                         type: string
                         maxLength: 255
                       type:
-                        description: 'Where it failed: the type of the error, such as ValueError.'
+                        description: 'If the handler failed: the type of the error, such as ValueError.'
                         type: string
                         maxLength: 255
                       message:
@@ -7663,7 +7663,7 @@ spec:
                         type: string
                         maxLength: 1024
                       queue:
-                        description: The TaskQueue in which it waits or from which it was taken; absent when it succeeded.
+                        description: The TaskQueue in which the task waits, or from which it was taken. Absent if the task succeeded.
                         type: string
                         maxLength: 253
                       pool:
@@ -7671,7 +7671,7 @@ spec:
                         type: string
                         maxLength: 253
                       worker:
-                        description: 'The pod that runs it or ran it, for kubectl logs; of a worker that is no pod of a WorkerPool its nodename. Absent while it is not known: of a task that succeeded within a second, say.'
+                        description: The pod that runs or ran the task, for kubectl logs. A worker outside WorkerPools appears with its nodename. Absent while it is not known, such as for a task that succeeded within a second.
                         type: string
                         maxLength: 320
                     required:
@@ -7680,8 +7680,8 @@ spec:
                       - task
                       - state
                 checkpoint:
-                  description: Which tasks had ended, and how, when this status was written, for an operator that finds nothing of the run in Redis. Not for reading.
+                  description: An internal record of which tasks had ended, and how, when this status was written. The operator continues from it if Redis has lost the run. It is not meant for people to read.
                   type: string
                   maxLength: 40960
-              description: What became of the workflow so far.
+              description: The state of the Workflow.
 {{- end }}

@@ -1,0 +1,109 @@
+import { z } from 'zod';
+import { limits } from '#core/base/limits.ts';
+import { count, timestamp } from './leaf.ts';
+import { whereabouts } from './whereabouts.ts';
+
+/** The rows of the lists in a Workflow's status: steps, failures, tasks that did not stop, and handlers. */
+
+export const stateWord = () =>
+  z
+    .string()
+    .max(64)
+    .regex(/^[A-Z][A-Za-z]*$/);
+const path = () => z.string().max(512);
+export const taskId = () => z.string().max(255);
+const member = () =>
+  count()
+    .exactOptional()
+    .describe('For a task inside a map: the member of the map. A member is an item, or a chunk if the map has chunks.');
+const shownTask = () => z.string().max(255);
+const givenName = () => z.string().max(63).exactOptional().describe('The name that the element was given in spec.');
+
+export const stepStatusSchema = z.strictObject({
+  id: count().describe("The step's number: the position of its element in the tree as written, counted from the root."),
+  path: path().describe('The path of the element in spec, such as spec.chain[2].group[0].'),
+  name: givenName(),
+  task: shownTask().exactOptional().describe("The task's name. Absent if the element is not a task."),
+  state: stateWord().describe(
+    'The state of the step. Waiting: it waits for earlier steps. Scheduled: it waits for its time. Held: it is due and not sent yet. Queued: no worker was seen to start it. Running: a worker runs it. Retrying: its worker retries it by itself. Succeeded and Failed: it has ended. Continued: it failed, and onFailure says to go on. Lost: it was lost with its worker. PassedOver: its condition was false. Skipped: a step that it needs failed. Cancelled: it was cancelled.',
+  ),
+  member: member().describe(
+    'For a map with only one task still under way: the member of that task. The worker shown is the one of this task.',
+  ),
+  attempt: count().exactOptional().describe('How often the task was started again. It is 0 for the first attempt.'),
+  taskId: taskId()
+    .exactOptional()
+    .describe("The Celery task id of the latest attempt. Celery's AsyncResult finds the result by this id."),
+  dueAt: timestamp()
+    .exactOptional()
+    .describe('For a scheduled task: when it is due, by countdown, eta or the backoff of a retry.'),
+  lastError: z
+    .string()
+    .max(limits.shownErrorCharacters)
+    .exactOptional()
+    .describe(
+      'For a task that is retried: the type and message of its last error. It is lost when the operator restarts.',
+    ),
+  report: z
+    .string()
+    .max(64)
+    .exactOptional()
+    .describe('The last state that the running task reported with update_state, such as PROGRESS.'),
+  progress: z
+    .string()
+    .max(64)
+    .exactOptional()
+    .describe(
+      'The progress, such as 30/100. For a running task, these are the values done (or current) and total that it reported. For a map, they are its ended members and all its members.',
+    ),
+  ...whereabouts(),
+});
+
+export const stepFailureSchema = z.strictObject({
+  step: count().describe("The step's number, as in steps."),
+  path: path().describe('The path of the element in spec.'),
+  name: givenName(),
+  task: shownTask().exactOptional().describe("The task's name."),
+  attempt: count().exactOptional().describe('How often the task had been started again. Absent for the first attempt.'),
+  member: member(),
+  item: count()
+    .exactOptional()
+    .describe(
+      "The index of the map's item that failed, counted from 0. For a chunk, it is the index of its first item.",
+    ),
+  items: count().exactOptional().describe('For a chunk: its number of items. One of them failed.'),
+  taskId: taskId().exactOptional().describe('The Celery task id of the attempt that failed.'),
+  type: z.string().max(255).describe('The type of the error, such as ValueError.'),
+  message: z
+    .string()
+    .max(limits.shownErrorCharacters * 4)
+    .exactOptional()
+    .describe('The beginning of the error message.'),
+  ...whereabouts(),
+});
+
+export const notStoppedSchema = z.strictObject({
+  step: count().describe("The step's number, as in steps."),
+  path: path().describe('The path of the element in spec.'),
+  name: givenName(),
+  task: shownTask().describe("The task's name."),
+  member: member(),
+  taskId: taskId().describe('The Celery task id of the attempt that is still running.'),
+  ...whereabouts(),
+});
+
+export const handlerStatusSchema = z.strictObject({
+  kind: z.enum(['Link', 'LinkError', 'Finally']).describe('The kind of handler.'),
+  path: path().describe('The path of the handler in spec.'),
+  task: shownTask().describe("The task's name."),
+  member: member(),
+  state: stateWord().describe('The state of the handler.'),
+  taskId: taskId().exactOptional().describe('Its Celery task id.'),
+  type: z
+    .string()
+    .max(255)
+    .exactOptional()
+    .describe('If the handler failed: the type of the error, such as ValueError.'),
+  message: z.string().max(1024).exactOptional().describe('Why it did not run or did not succeed.'),
+  ...whereabouts(),
+});
