@@ -1,4 +1,4 @@
-import { KubeConfig } from '@kubernetes/client-node';
+import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';
 import { exitIfAskedForVersion, version } from '#io/process/version.ts';
@@ -11,8 +11,7 @@ const config = configOrExit(parseConfig);
 const log = openLog(config);
 logFailures(log);
 
-const kubeConfig = new KubeConfig();
-kubeConfig.loadFromDefault();
+const kubeConfig = configOrExit(programCredentials);
 const operator = await startOperator({ kubeConfig, config, log, setups: controllerSetups });
 log.info({ version: process.env['ARPEGGIO_VERSION'] ?? version, healthPort: operator.healthPort }, 'started');
 operator.ready.then(

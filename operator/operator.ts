@@ -1,7 +1,7 @@
-import type { KubeConfig } from '@kubernetes/client-node';
 import { randomUUID } from 'node:crypto';
 import type { Log } from '#core/base/log.ts';
 import { KubeClient } from '#io/kube/client.ts';
+import type { CredentialSource } from '#io/kube/credentials.ts';
 import { EventRecorder } from '#io/kube/event-recorder.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { openHealthServer } from '#io/process/health.ts';
@@ -17,7 +17,7 @@ import { runTerm } from './leadership-term.ts';
 import { openMetricsServer } from './metrics-server.ts';
 
 export interface OperatorOptions {
-  readonly kubeConfig: KubeConfig;
+  readonly kubeConfig: CredentialSource;
   readonly config: Config;
   readonly log: Log;
   /** Functions that create the controllers, called for each term as leader. */

@@ -1,8 +1,10 @@
-import type { Command } from 'commander';
+import { Command } from 'commander';
+import type { KubectlFlags } from '#io/kube/kubeconfig/choose-context.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Terminal } from '../show/terminal.ts';
-import { openCluster, type ClusterOptions } from './cluster.ts';
+import { clusterOptions, inCommanderSpelling, kubectlFlagsIn } from './cluster-options.ts';
+import { openCluster } from './cluster.ts';
 import { kinds } from './objects.ts';
 import { subcommands } from './subcommands.ts';
 
@@ -43,8 +45,8 @@ function optionsOf(program: Command, name: string | undefined): readonly string[
 async function namesOf(kind: keyof typeof kinds | undefined, before: readonly string[]): Promise<readonly string[]> {
   if (kind === undefined) return [];
   try {
-    const { client, namespace } = openCluster(clusterIn(before));
     const signal = AbortSignal.timeout(patienceMs);
+    const { client, namespace } = openCluster(flagsIn(before), { signal, hasTerminal: false });
     const found = await listObjects<KubeObject>(client, { resource: kinds[kind], namespace }, signal);
     await client.close();
     return found.objects.map(({ metadata }) => metadata.name);
@@ -53,10 +55,10 @@ async function namesOf(kind: keyof typeof kinds | undefined, before: readonly st
   }
 }
 
-function clusterIn(words: readonly string[]): ClusterOptions {
-  const after = (...names: readonly string[]): string | undefined => {
-    const at = words.findLastIndex((word) => names.includes(word));
-    return at === -1 ? undefined : words[at + 1];
-  };
-  return { namespace: after('-n', '--namespace'), context: after('--context'), kubeconfig: after('--kubeconfig') };
+/** Throws if the last word is an option that still lacks its value. */
+function flagsIn(words: readonly string[]): KubectlFlags {
+  const reader = new Command().exitOverride().configureOutput({ writeErr: () => undefined });
+  for (const option of clusterOptions) reader.addOption(option);
+  reader.parseOptions([...inCommanderSpelling(words)]);
+  return kubectlFlagsIn(reader.opts());
 }

@@ -1,14 +1,16 @@
 import { plainLine } from '#core/base/plain-text.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
+import { KubeconfigError } from '#io/kube/kubeconfig/kubeconfig-error.ts';
 import { Unusable } from '../exit-code.ts';
 
 /** What went wrong, for a person, with the way out. Undefined for a fault of this program. */
 export function failureText(error: unknown): string | undefined {
-  if (error instanceof Unusable) return plainLine(error.message);
+  if (error instanceof Unusable || error instanceof KubeconfigError) return plainLine(error.message);
   return isKubeError(error) ? plainLine(kubeText(error)) : undefined;
 }
 
 function kubeText(error: KubeError): string {
+  if (error.cause instanceof KubeconfigError) return error.cause.message;
   const said = error.message.replace(/^[A-Z]+ \S+: (\d+ )?/, '');
   switch (error.code) {
     case 'Unauthorized':

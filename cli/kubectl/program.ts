@@ -2,7 +2,8 @@ import { Command, CommanderError, type OptionValues } from 'commander';
 import { plainLine } from '#core/base/plain-text.ts';
 import { openTerminal, type Terminal } from '../show/terminal.ts';
 import { version } from '../version.ts';
-import { textOption, type Call } from './call.ts';
+import type { Call } from './call.ts';
+import { clusterOptions, inCommanderSpelling, kubectlFlagsIn, rarerOptionsHelp } from './cluster-options.ts';
 import { openCluster } from './cluster.ts';
 import { complete, completionScript } from './complete.ts';
 import { failureText } from './failure-text.ts';
@@ -30,7 +31,7 @@ export async function performPlugin(argv: readonly string[], signal: AbortSignal
       await complete(program, argv.slice(1), terminal);
       return code;
     }
-    await program.parseAsync(argv, { from: 'user' });
+    await program.parseAsync(inCommanderSpelling(argv), { from: 'user' });
     return code;
   } catch (error) {
     // Commander has said what is wrong, or what was asked for.
@@ -46,14 +47,12 @@ export async function performPlugin(argv: readonly string[], signal: AbortSignal
 async function perform(subcommand: Subcommand, call: Omit<Call, 'cluster'>): Promise<number> {
   const action = await subcommand.load();
   const warned = new Set<string>();
-  const cluster = openCluster({
+  const cluster = openCluster(kubectlFlagsIn(call.options), {
     warn: (text) => {
       if (!warned.has(text)) call.terminal.err(`warning: ${plainLine(text)}\n`);
       warned.add(text);
     },
-    kubeconfig: textOption(call, 'kubeconfig'),
-    context: textOption(call, 'context'),
-    namespace: textOption(call, 'namespace'),
+    signal: call.signal,
   });
   try {
     return await action({ ...call, cluster });
@@ -66,19 +65,18 @@ type Act = (subcommand: Subcommand, words: readonly string[], options: OptionVal
 
 /** The commands with their options. kubectl's own options stand before or behind the command. */
 export function programOf(terminal: Pick<Terminal, 'out' | 'err'>, act: Act): Command {
-  const program = new Command('kubectl arpeggio')
+  const program = new Command('kubectl arpeggio');
+  for (const option of clusterOptions) program.addOption(option);
+  program
     .description('Runs of arpeggio.dev: what they do, why they wait, and what to do about it')
-    .option('-n, --namespace <name>', 'the namespace; default: that of the context')
     .option('-A, --all-namespaces', 'all namespaces, where a command lists')
-    .option('--context <name>', 'the context of the kubeconfig')
-    .option('--kubeconfig <path>', 'the kubeconfig; default: KUBECONFIG or ~/.kube/config')
     .option('--no-color', 'no colours (also: NO_COLOR=1)')
     .version(version(), '-v, --version')
     .configureHelp({ showGlobalOptions: true })
     .configureOutput({ writeOut: (text) => terminal.out(text), writeErr: (text) => terminal.err(text) })
     .showHelpAfterError('(--help shows the options)')
     .exitOverride()
-    .addHelpText('after', examples);
+    .addHelpText('after', `${rarerOptionsHelp}\n${examples}`);
   for (const subcommand of subcommands) {
     const command = program.command(subcommand.usage).description(subcommand.summary);
     for (const [flags, description] of subcommand.options) command.option(flags, description);

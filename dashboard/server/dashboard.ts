@@ -1,8 +1,8 @@
-import type { KubeConfig } from '@kubernetes/client-node';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Log } from '#core/base/log.ts';
 import { KubeClient } from '#io/kube/client.ts';
+import type { CredentialSource } from '#io/kube/credentials.ts';
 import { Forwarder } from '#io/kube/forwarder.ts';
 import { openHealthServer } from '#io/process/health.ts';
 import { processTimers } from '#io/process-timers.ts';
@@ -16,7 +16,7 @@ import type { ServerParts } from './serving/routes.ts';
 import { StreamPlaces } from './serving/stream-places.ts';
 
 export interface DashboardOptions {
-  readonly kubeConfig: KubeConfig;
+  readonly kubeConfig: CredentialSource;
   readonly config: DashboardConfig;
   /** The folder of the built page. */
   readonly pageFolder: string;

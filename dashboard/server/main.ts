@@ -1,5 +1,5 @@
-import { KubeConfig } from '@kubernetes/client-node';
 import { fileURLToPath } from 'node:url';
+import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';
 import { exitIfAskedForVersion } from '#io/process/version.ts';
@@ -11,8 +11,7 @@ const config = configOrExit(parseDashboardConfig);
 const log = openLog(config);
 logFailures(log);
 
-const kubeConfig = new KubeConfig();
-kubeConfig.loadFromDefault();
+const kubeConfig = configOrExit(programCredentials);
 // The image has the built page beside the program.
 const pageFolder = fileURLToPath(new URL('./page', import.meta.url));
 const dashboard = await startDashboard({ kubeConfig, config, pageFolder, log });

@@ -1,12 +1,12 @@
 import { TextDecoder } from 'node:util';
 import { type Dispatcher, request as send } from 'undici';
-import type { KubeConfig } from '@kubernetes/client-node';
 import { errorText } from '#core/base/error-text.ts';
 import { warningsIn } from '#core/base/http-warnings.ts';
 import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
-import { CredentialReader, type Credentials } from './credentials.ts';
+import type { Credentials, CredentialSource, Route } from './credentials.ts';
 import { errorOfAnswer, isKubeError, KubeError } from './kube-error.ts';
-import { type Lane, Lanes, sameTls } from './lanes.ts';
+import { KubeconfigError } from './kubeconfig/kubeconfig-error.ts';
+import { type Lane, Lanes, sameRoute } from './lanes.ts';
 
 export interface KubeRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
@@ -27,33 +27,37 @@ export interface KubeRequest {
  * spelling of numbers matters. Every failure is a `KubeError`.
  */
 export class KubeClient {
-  readonly #credentials: CredentialReader;
+  readonly #credentials: CredentialSource;
   readonly #telemetry: Telemetry;
   readonly #warn: (text: string) => void;
   #lanes: Lanes | undefined;
   #isClosed = false;
 
   /** `warn` hears what the API server says of responses that are otherwise fine. */
-  constructor(config: KubeConfig, telemetry: Telemetry = noTelemetry, warn: (text: string) => void = () => undefined) {
+  constructor(
+    credentials: CredentialSource,
+    telemetry: Telemetry = noTelemetry,
+    warn: (text: string) => void = () => undefined,
+  ) {
     this.#telemetry = telemetry;
     this.#warn = warn;
-    this.#credentials = new CredentialReader(config);
+    this.#credentials = credentials;
   }
 
   /** Makes one call and resolves to the body of the response. After a 401 it tries once more with new credentials. */
   async call(request: KubeRequest): Promise<string> {
     try {
-      return await this.#callOnce(request, false);
+      return await this.#callOnce(request);
     } catch (error) {
       if (!isKubeError(error, 'Unauthorized')) throw error;
-      return await this.#callOnce(request, true);
+      return await this.#callOnce(request);
     }
   }
 
   /** Opens a watch and yields its lines until the server ends it. Throws `KubeError` when the watch breaks. */
   async *watch(request: Omit<KubeRequest, 'method' | 'lane'>): AsyncGenerator<string, void, undefined> {
     const call: KubeRequest = { ...request, method: 'GET', lane: 'watches' };
-    const answer = await this.#sendFresh(call, false);
+    const answer = await this.#sendFresh(call);
     const decoder = new TextDecoder();
     // The line of a large object arrives in many chunks. They are joined only once, when the line is complete.
     let parts: string[] = [];
@@ -78,8 +82,8 @@ export class KubeClient {
     await this.#lanes?.destroy();
   }
 
-  async #callOnce(request: KubeRequest, again: boolean): Promise<string> {
-    const answer = await this.#sendFresh(request, again);
+  async #callOnce(request: KubeRequest): Promise<string> {
+    const answer = await this.#sendFresh(request);
     try {
       return await answer.body.text();
     } catch (error) {
@@ -88,11 +92,12 @@ export class KubeClient {
   }
 
   /** Resolves once the server has responded with success. The caller must still read the body. */
-  async #sendFresh(request: KubeRequest, again: boolean): Promise<Dispatcher.ResponseData> {
+  async #sendFresh(request: KubeRequest): Promise<Dispatcher.ResponseData> {
     let answer: Dispatcher.ResponseData;
     try {
-      const credentials = await this.#credentials.read(again);
+      const credentials = await this.#credentials.read();
       answer = await this.#send(request, credentials);
+      if (answer.statusCode === 401) this.#credentials.refused(credentials);
     } catch (error) {
       if (request.signal?.aborted !== true) this.#telemetry.apiAnswered(request.method, undefined);
       throw asKubeError(request, error);
@@ -110,11 +115,11 @@ export class KubeClient {
     );
   }
 
-  #send(request: KubeRequest, { server, tls, headers }: Credentials): Promise<Dispatcher.ResponseData> {
+  #send(request: KubeRequest, { server, headers, ...route }: Credentials): Promise<Dispatcher.ResponseData> {
     const { method, path, query, body, signal } = request;
     return send(`${server}${path}${queryText(query)}`, {
       method,
-      dispatcher: this.#lanesFor(tls).agent(request.lane ?? 'calls'),
+      dispatcher: this.#lanesFor(route).agent(request.lane ?? 'calls'),
       headers: {
         accept: request.accept ?? 'application/json',
         'user-agent': 'arpeggio-operator',
@@ -126,11 +131,11 @@ export class KubeClient {
     });
   }
 
-  #lanesFor(tls: Credentials['tls']): Lanes {
+  #lanesFor(route: Route): Lanes {
     if (this.#isClosed) throw new Error('the client is closed');
-    if (this.#lanes !== undefined && sameTls(this.#lanes.tls, tls)) return this.#lanes;
+    if (this.#lanes !== undefined && sameRoute(this.#lanes.route, route)) return this.#lanes;
     const replaced = this.#lanes;
-    this.#lanes = new Lanes(tls);
+    this.#lanes = new Lanes(route);
     // Watches on the replaced connections end by themselves within minutes. Nothing waits for them.
     void replaced?.close().catch(() => undefined);
     return this.#lanes;
@@ -158,6 +163,8 @@ const timeoutCodes = new Set([
 function asKubeError(request: KubeRequest, error: unknown): unknown {
   // When the caller aborted the call, its own reason is passed on unchanged.
   if (error instanceof KubeError || request.signal?.aborted === true) return error;
+  if (error instanceof KubeconfigError)
+    return new KubeError('Unreachable', `${describe(request)}: ${error.message}`, { cause: error });
   const code = (error as { code?: unknown } | undefined)?.code;
   const kind = typeof code === 'string' && timeoutCodes.has(code) ? 'TimedOut' : 'Unreachable';
   const said = errorText(error);

@@ -1,9 +1,8 @@
 import { type Dispatcher, request as send } from 'undici';
-import type { KubeConfig } from '@kubernetes/client-node';
 import { errorText } from '#core/base/error-text.ts';
-import { CredentialReader, type TlsSettings } from './credentials.ts';
+import type { CredentialSource, Route } from './credentials.ts';
 import { KubeError } from './kube-error.ts';
-import { Lanes, sameTls } from './lanes.ts';
+import { Lanes, sameRoute } from './lanes.ts';
 
 /** A request of somebody else, to be made with his own token. */
 export interface ForwardedRequest {
@@ -24,21 +23,21 @@ export interface ForwardedRequest {
  * this program, so nobody can borrow the program's rights.
  */
 export class Forwarder {
-  readonly #credentials: CredentialReader;
+  readonly #credentials: CredentialSource;
   #lanes: Lanes | undefined;
 
-  constructor(config: KubeConfig) {
-    this.#credentials = new CredentialReader(config);
+  constructor(credentials: CredentialSource) {
+    this.#credentials = credentials;
   }
 
   /** Resolves to any response, whatever its status. Throws `KubeError` if there is none. */
   async send(request: ForwardedRequest): Promise<Dispatcher.ResponseData> {
     const { method, path, token, accept, contentType, body, signal } = request;
     try {
-      const { server, tls } = await this.#credentials.read();
+      const { server, tls, proxy } = await this.#credentials.read();
       return await send(`${server}${path}`, {
         method,
-        dispatcher: this.#lanesFor(tls).agent(request.isLong ? 'watches' : 'calls'),
+        dispatcher: this.#lanesFor({ tls, proxy }).agent(request.isLong ? 'watches' : 'calls'),
         headers: {
           accept,
           authorization: `Bearer ${token}`,
@@ -60,10 +59,11 @@ export class Forwarder {
     await this.#lanes?.destroy();
   }
 
-  #lanesFor({ cert: _cert, key: _key, ...tls }: TlsSettings): Lanes {
-    if (this.#lanes !== undefined && sameTls(this.#lanes.tls, tls)) return this.#lanes;
+  #lanesFor({ tls: { cert: _cert, key: _key, ...tls }, proxy }: Route): Lanes {
+    const route = { tls, proxy };
+    if (this.#lanes !== undefined && sameRoute(this.#lanes.route, route)) return this.#lanes;
     void this.#lanes?.close().catch(() => undefined);
-    this.#lanes = new Lanes(tls);
+    this.#lanes = new Lanes(route);
     return this.#lanes;
   }
 }

@@ -1,5 +1,6 @@
-import { Agent } from 'undici';
-import type { TlsSettings } from './credentials.ts';
+import type { Agent, Dispatcher } from 'undici';
+import { dispatcherFor } from './connector.ts';
+import type { Route } from './credentials.ts';
 
 /**
  * Separate groups of connections for calls that must not wait for each other. Watches stay open for minutes, thousands
@@ -15,22 +16,22 @@ const callConnections = 32;
 
 /** The kept-alive connections of one client. Each opens when it is first needed, with one TLS handshake. */
 export class Lanes {
-  readonly tls: TlsSettings;
-  readonly #agents: Readonly<Record<Lane, Agent>>;
+  readonly route: Route;
+  readonly #agents: Readonly<Record<Lane, Dispatcher>>;
 
-  constructor(tls: TlsSettings) {
-    this.tls = tls;
-    const connect = { ...tls, timeout: 5_000, keepAlive: true, keepAliveInitialDelay: 15_000 };
+  constructor(route: Route) {
+    this.route = route;
     // HTTP/1.1, because on a shared HTTP/2 connection one slow or stuck stream can delay all others.
-    const kept = { connect, allowH2: false, keepAliveTimeout: 45_000 };
+    const kept = (limits: Agent.Options): Dispatcher =>
+      dispatcherFor(route, { allowH2: false, keepAliveTimeout: 45_000, ...limits });
     this.#agents = {
-      calls: new Agent({ ...kept, connections: callConnections, headersTimeout: 30_000, bodyTimeout: 30_000 }),
-      watches: new Agent({ ...kept, headersTimeout: 30_000, bodyTimeout: 0 }),
-      lease: new Agent({ ...kept, connections: 2, headersTimeout: 3_000, bodyTimeout: 3_000 }),
+      calls: kept({ connections: callConnections, headersTimeout: 30_000, bodyTimeout: 30_000 }),
+      watches: kept({ headersTimeout: 30_000, bodyTimeout: 0 }),
+      lease: kept({ connections: 2, headersTimeout: 3_000, bodyTimeout: 3_000 }),
     };
   }
 
-  agent(lane: Lane): Agent {
+  agent(lane: Lane): Dispatcher {
     return this.#agents[lane];
   }
 
@@ -44,6 +45,7 @@ export class Lanes {
   }
 }
 
-export function sameTls(one: TlsSettings, other: TlsSettings): boolean {
-  return (['ca', 'cert', 'key', 'servername', 'rejectUnauthorized'] as const).every((key) => one[key] === other[key]);
+export function sameRoute(one: Route, other: Route): boolean {
+  const settings = ['ca', 'cert', 'key', 'servername', 'rejectUnauthorized'] as const;
+  return one.proxy === other.proxy && settings.every((key) => one.tls[key] === other.tls[key]);
 }

@@ -1,7 +1,7 @@
-import type { KubeConfig } from '@kubernetes/client-node';
 import type { Log } from '#core/base/log.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import { KubeClient } from '#io/kube/client.ts';
+import type { CredentialSource } from '#io/kube/credentials.ts';
 import { openHealthServer } from '#io/process/health.ts';
 import { mayShareIn } from '../connections/connection-claims.ts';
 import { ConnectionRegistry } from '../connections/connection-registry.ts';
@@ -22,7 +22,7 @@ import { openApiServer } from './serving/server.ts';
 import { routerFor } from './serving/router.ts';
 
 export interface DataApiOptions {
-  readonly kubeConfig: KubeConfig;
+  readonly kubeConfig: CredentialSource;
   readonly config: DataApiConfig;
   readonly log: Log;
 }

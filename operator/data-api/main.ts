@@ -1,4 +1,4 @@
-import { KubeConfig } from '@kubernetes/client-node';
+import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { configOrExit, logFailures, stopOnSignal } from '#io/process/setup.ts';
 import { exitIfAskedForVersion, version } from '#io/process/version.ts';
@@ -10,8 +10,7 @@ const config = configOrExit(parseDataApiConfig);
 const log = openLog(config);
 logFailures(log);
 
-const kubeConfig = new KubeConfig();
-kubeConfig.loadFromDefault();
+const kubeConfig = configOrExit(programCredentials);
 const dataApi = await startDataApi({ kubeConfig, config, log });
 const { port, healthPort } = dataApi;
 log.info({ version: process.env['ARPEGGIO_VERSION'] ?? version, port, healthPort }, 'started');

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { KubeConfig } from '@kubernetes/client-node';
 import { KubeClient } from '#io/kube/client.ts';
+import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { processTimers } from '#io/process-timers.ts';
 import type { ApiCluster } from '../../tools/cluster/api-level.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
@@ -15,8 +15,7 @@ export async function openRealKube(cluster: ApiCluster): Promise<KubeWorld> {
   const namespace = `kube-${randomUUID().slice(0, 8)}`;
   const body = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } };
   await cluster.api.expect('POST', '/api/v1/namespaces', body);
-  const kubeConfig = new KubeConfig();
-  kubeConfig.loadFromFile(cluster.kubeconfigPath);
+  const kubeConfig = credentialsIn(cluster.kubeconfigPath);
   const client = new KubeClient(kubeConfig);
   const api = await openFaultyApi(cluster.kubeconfigPath);
   const disturbed = new KubeClient(api.kubeConfig);

@@ -3,9 +3,9 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { markLost } from '#core/celery/redelivery.ts';
 import { KubeClient } from '#io/kube/client.ts';
+import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import { removeUnreachable } from '#operator/unreachable-data-api.ts';
-import { KubeConfig } from '@kubernetes/client-node';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { certificateUser } from '../support/certificate-user.ts';
 import type { InstalledChart } from '../support/chart.ts';
@@ -269,8 +269,7 @@ describe('the cluster', () => {
 
   test('does not mind when the data API is away: the operator removes its registration until it is back', async () => {
     await dataApi.stop();
-    const kubeConfig = new KubeConfig();
-    kubeConfig.loadFromFile(chart.kubeconfigPath);
+    const kubeConfig = credentialsIn(chart.kubeconfigPath);
     const client = new KubeClient(kubeConfig);
     const log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
     await until('the registration is removed', 90_000, () => removeUnreachable({ client, log }, 0));

@@ -65,6 +65,17 @@ test.each([
   },
 );
 
+test('lets kubectl forward the port in the context and as the user that gave the token, and shows its questions', async () => {
+  const asking = mkdtempSync(join(bin, 'asking-'));
+  writeFileSync(join(asking, 'kubectl'), '#!/bin/sh\necho "Your code for $@?" >&2\nexit 1\n', { mode: 0o755 });
+  writeFileSync(join(asking, 'prod'), 'current-context: prod\ncontexts: [{name: prod}]\n');
+  const env = { KUBECONFIG: `${api.kubeconfigPath}:${join(asking, 'prod')}`, PATH: asking };
+  const { stderr } = await tryCommand(process.execPath, [plugin, 'dashboard', '--print', '--as=bob'], { env });
+  expect(stderr).toMatch(/^Your code for port-forward .* --context=test\b/m);
+  expect(stderr).toMatch(/^Your code for port-forward .* --as=bob\b/m);
+  expect(stderr).toContain('warning: a browser cannot impersonate bob');
+});
+
 test('gives the browser an address without the token, which leads to it once', async () => {
   const address = 'http://127.0.0.1:4242/#token=secret';
   let given = '';

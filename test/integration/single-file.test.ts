@@ -18,5 +18,5 @@ test('the single file runs where no Node is', async () => {
   expect(await tryCommand(file, ['--version'], { env })).toMatchObject({ code: 0, stdout: '1.2.3\n' });
   // This loads the code of a command, and the client for Kubernetes.
   const { code, stderr } = await tryCommand(file, ['get'], { env });
-  expect([code, stderr]).toEqual([2, expect.stringContaining('error: the kubeconfig cannot be read') as string]);
+  expect([code, stderr]).toEqual([2, expect.stringContaining('error: no cluster is configured') as string]);
 });

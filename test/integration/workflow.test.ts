@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
-import { KubeConfig } from '@kubernetes/client-node';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { KubeClient } from '#io/kube/client.ts';
+import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { Reflector } from '#io/kube/reflector.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { RunningOperator } from '#operator/operator.ts';
@@ -107,8 +107,7 @@ describe('a Workflow', () => {
     },
   ])('is written to the API server once a second at most, beside its first and its last, $why', async (row) => {
     const { name, spec, least } = row;
-    const kubeConfig = new KubeConfig();
-    kubeConfig.loadFromFile(chart.kubeconfigPath);
+    const kubeConfig = credentialsIn(chart.kubeconfigPath);
     const client = new KubeClient(kubeConfig);
     const watching = new AbortController();
     const log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };

@@ -1,6 +1,6 @@
-import { KubeConfig } from '@kubernetes/client-node';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { parseDashboardConfig } from '../../dashboard/server/config.ts';
 import { startDashboard, type RunningDashboard } from '../../dashboard/server/dashboard.ts';
@@ -16,8 +16,7 @@ export type TestDashboard = RunningDashboard & { readonly url: string };
  * Without a folder of a built page, its page is empty.
  */
 export async function startTestDashboard(cluster: ApiCluster, pageFolder?: string): Promise<TestDashboard> {
-  const kubeConfig = new KubeConfig();
-  kubeConfig.loadFromFile(await cluster.asServiceAccount(operatorNamespace, 'arpeggio-dashboard'));
+  const kubeConfig = credentialsIn(await cluster.asServiceAccount(operatorNamespace, 'arpeggio-dashboard'));
   const config = parseDashboardConfig({
     ARPEGGIO_POD_NAME: 'test-dashboard',
     ARPEGGIO_DASHBOARD_PORT: '0',

@@ -1,4 +1,4 @@
-import { KubeConfig } from '@kubernetes/client-node';
+import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { parseDataApiConfig, type DataApiConfig } from '#operator/data-api/config.ts';
 import { startDataApi, type RunningDataApi } from '#operator/data-api/data-api.ts';
 import { openLog } from '#io/process/log.ts';
@@ -28,8 +28,7 @@ export async function startTestDataApi(
     metadata: { name: dataApiName },
     spec,
   });
-  const kubeConfig = new KubeConfig();
-  kubeConfig.loadFromFile(await cluster.asServiceAccount(operatorNamespace, dataApiName));
+  const kubeConfig = credentialsIn(await cluster.asServiceAccount(operatorNamespace, dataApiName));
   const config = parseDataApiConfig({
     ARPEGGIO_NAMESPACE: operatorNamespace,
     ARPEGGIO_POD_NAME: 'test-data-api',

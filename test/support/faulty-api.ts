@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { request } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { KubeConfig } from '@kubernetes/client-node';
 import { load } from 'js-yaml';
+import { fixedCredentials, type CredentialSource } from '#io/kube/credentials.ts';
 
 export type FaultyApi = {
   /** Connects to the real API server through this proxy. */
-  readonly kubeConfig: KubeConfig;
+  readonly kubeConfig: CredentialSource;
   /** The paths and queries of all requests since the last `forget`. */
   readonly asked: readonly string[];
   forget(): void;
@@ -91,11 +91,9 @@ export async function openFaultyApi(kubeconfigPath: string): Promise<FaultyApi> 
   const server: Server = createServer(serve);
   server.on('connection', () => (connections += 1));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const kubeConfig = new KubeConfig();
   const address = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
-  kubeConfig.loadFromClusterAndUser({ name: 'faulty', server: address, skipTLSVerify: true }, { name: 'nobody' });
   return {
-    kubeConfig,
+    kubeConfig: fixedCredentials(address),
     asked,
     forget: () => void asked.splice(0),
     fail: (answer) => void (failure = answer),

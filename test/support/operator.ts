@@ -1,4 +1,5 @@
-import { KubeConfig } from '@kubernetes/client-node';
+import type { CredentialSource } from '#io/kube/credentials.ts';
+import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { parseConfig } from '#operator/config.ts';
 import { controllerSetups } from '#operator/controllers/controller-setups.ts';
 import { openLog } from '#io/process/log.ts';
@@ -25,7 +26,7 @@ export interface TestOperatorOptions {
   /** Default: the kubeconfig with the chart's role. */
   readonly kubeconfigPath?: string;
   /** Instead of a file. */
-  readonly kubeConfig?: KubeConfig;
+  readonly kubeConfig?: CredentialSource;
   /** Variables in addition to those that the chart sets. */
   readonly environment?: Readonly<Record<string, string>>;
 }
@@ -38,7 +39,7 @@ export async function startTestOperator(
   chart: InstalledChart,
   {
     kubeconfigPath = chart.kubeconfigPath,
-    kubeConfig = loaded(kubeconfigPath),
+    kubeConfig = credentialsIn(kubeconfigPath),
     environment = {},
   }: TestOperatorOptions = {},
 ): Promise<RunningOperator> {
@@ -54,10 +55,4 @@ export async function startTestOperator(
       return operator.stop();
     },
   };
-}
-
-function loaded(path: string): KubeConfig {
-  const kubeConfig = new KubeConfig();
-  kubeConfig.loadFromFile(path);
-  return kubeConfig;
 }

@@ -1,6 +1,6 @@
-import { KubeConfig } from '@kubernetes/client-node';
 import { Redis } from 'ioredis';
 import { KubeClient } from '#io/kube/client.ts';
+import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { startApiCluster, type ApiCluster } from '../cluster/api-level.ts';
 import type { KubeApi } from '../cluster/kube-api.ts';
 import { installChart } from '../../test/support/chart.ts';
@@ -66,8 +66,7 @@ async function start(options: BenchOptions, redisUrl: string, undo: Undo[], stop
   const place = { api: cluster.api, namespace: 'bench', pool: 'bench', redis, redisUrl, queue: benchQueue };
   const worker = await startWorkerProcess(place, options);
   undo.push(() => worker.stop());
-  const kubeConfig = new KubeConfig();
-  kubeConfig.loadFromFile(cluster.kubeconfigPath);
+  const kubeConfig = credentialsIn(cluster.kubeconfigPath);
   const client = new KubeClient(kubeConfig);
   undo.push(() => client.close());
   const feed = new WorkflowFeed(client, 'bench');

@@ -1,6 +1,6 @@
-import { KubeConfig } from '@kubernetes/client-node';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import { openLog } from '#io/process/log.ts';
 import { startDashboard } from '../../dashboard/server/dashboard.ts';
 import { bundlePage } from '../../scripts/page-bundle.ts';
@@ -53,8 +53,7 @@ async function main(): Promise<void> {
   const workflows = Number(values.workflows);
   const cluster = await startApiCluster();
   const token = await prepare(cluster, workflows);
-  const kubeConfig = new KubeConfig();
-  kubeConfig.loadFromFile(cluster.kubeconfigPath);
+  const kubeConfig = credentialsIn(cluster.kubeconfigPath);
   const pageFolder = join(cluster.folder, 'page');
   await bundlePage(pageFolder);
   const config = { podName: 'sample', watchNamespaces: [], port: Number(values.port), host: '127.0.0.1' } as const;

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import type { ObjectName } from '#io/kube/object.ts';
 import { Unusable } from '../../exit-code.ts';
-import { textOption, type Call } from '../call.ts';
+import type { Call } from '../call.ts';
 import { elsewhereHint } from '../installed-place.ts';
 
 export interface ForwardedPort {
@@ -25,14 +25,15 @@ function refusalText({ namespace, name }: ObjectName, said: string): string {
 
 /** Lets kubectl forward a free port to the port `http` of a Service. kubectl is there, for it has called this program. */
 export function forwardPort(call: Call, { namespace, name }: ObjectName): Promise<ForwardedPort> {
-  const options = ['context', 'kubeconfig'].flatMap((option) => {
-    const value = textOption(call, option);
-    return value === undefined ? [] : [`--${option}=${value}`];
-  });
-  const args = ['port-forward', '-n', namespace, `service/${name}`, ':http', '--address=127.0.0.1', ...options];
-  const child = spawn('kubectl', args, { stdio: ['ignore', 'pipe', 'pipe'] });
+  const args = ['port-forward', '-n', namespace, `service/${name}`, ':http', '--address=127.0.0.1'];
+  // kubectl runs the login helper again, which may ask the user something before the port is open.
+  const child = spawn('kubectl', [...args, ...call.cluster.kubectlArguments], { stdio: ['inherit', 'pipe', 'pipe'] });
   let said = '';
-  child.stderr.on('data', (chunk: Buffer) => (said = chunk.toString().trim()));
+  let isOpen = false;
+  child.stderr.on('data', (chunk: Buffer) => {
+    said = chunk.toString().trim();
+    if (!isOpen) call.terminal.err(chunk.toString());
+  });
   return new Promise((resolve, reject) => {
     // At its exit, its last words may not have been read yet.
     const ended = new Promise<string>((tell) => child.once('close', () => tell(said)));
@@ -40,7 +41,9 @@ export function forwardPort(call: Call, { namespace, name }: ObjectName): Promis
     void ended.then(() => reject(new Unusable(refusalText({ namespace, name }, said))));
     child.stdout.on('data', (chunk: Buffer) => {
       const port = /127\.0\.0\.1:(\d+) ->/.exec(chunk.toString())?.[1];
-      if (port !== undefined) resolve({ port: Number(port), ended, stop: () => void child.kill() });
+      if (port === undefined) return;
+      isOpen = true;
+      resolve({ port: Number(port), ended, stop: () => void child.kill() });
     });
   });
 }

@@ -43,7 +43,10 @@ export async function openDashboard(call: Call): Promise<number> {
 async function tokenOf(call: Call): Promise<string> {
   const account = textOption(call, 'serviceaccount');
   if (account !== undefined) return accountToken(call, account);
-  const own = await call.cluster.token();
+  const { credentials, actsAs } = call.cluster;
+  const own = await credentials.token();
+  if (own !== undefined && actsAs !== undefined)
+    call.terminal.err(`warning: a browser cannot impersonate ${actsAs}, so the dashboard has your own rights\n`);
   if (own !== undefined) return own;
   throw new Unusable(
     'your kubeconfig has a certificate, with which no browser can sign in: --serviceaccount NAME signs in as that account of the namespace',

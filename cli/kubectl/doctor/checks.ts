@@ -12,7 +12,10 @@ type Checked = Omit<Finding, 'about'>;
 export async function serverAnswers({ cluster }: Call): Promise<Checked> {
   const text = await cluster.client.call({ method: 'GET', path: '/version' });
   const { gitVersion = '' } = JSON.parse(text) as { readonly gitVersion?: string };
-  return { state: 'Good', sentence: `Kubernetes ${gitVersion} answers (context ${cluster.context})` };
+  return {
+    state: 'Good',
+    sentence: `Kubernetes ${gitVersion} answers${cluster.context && ` (context ${cluster.context})`}`,
+  };
 }
 
 export async function resourcesAreThere({ cluster }: Call): Promise<Checked> {

@@ -1,7 +1,7 @@
-import { KubeConfig } from '@kubernetes/client-node';
 import { createServer, type IncomingHttpHeaders, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
+import { fixedCredentials } from '#io/kube/credentials.ts';
 import { Forwarder } from '#io/kube/forwarder.ts';
 import { passOn } from '../../../../dashboard/server/kube/pass-on.ts';
 
@@ -22,11 +22,7 @@ async function serve(listener: RequestListener): Promise<string> {
 
 /** Opens a dashboard before an API server that answers like this. Its own account has a token, too. */
 async function open(apiServer: RequestListener): Promise<string> {
-  const kubeConfig = new KubeConfig();
-  kubeConfig.loadFromClusterAndUser(
-    { name: 'c', server: await serve(apiServer), skipTLSVerify: true },
-    { name: 'u', token: 'of the dashboard' },
-  );
+  const kubeConfig = fixedCredentials(await serve(apiServer), { authorization: 'Bearer of the dashboard' });
   const forwarder = new Forwarder(kubeConfig);
   closing.push(() => forwarder.close());
   return serve((request, response) => {

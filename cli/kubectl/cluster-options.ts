@@ -1,0 +1,44 @@
+import { Option, type OptionValues } from 'commander';
+import type { KubectlFlags } from '#io/kube/kubeconfig/choose-context.ts';
+
+const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
+
+/** The options of kubectl that few people type. The help names them in one line. */
+const rarer = [
+  new Option('--cluster <name>', 'the cluster of the kubeconfig'),
+  new Option('--user <name>', 'the user of the kubeconfig'),
+  new Option('-s, --server <url>', 'the API server'),
+  new Option('--tls-server-name <name>', "the name in the server's certificate"),
+  new Option('--certificate-authority <path>', "the authority of the server's certificate"),
+  new Option('--insecure-skip-tls-verify', "do not check the server's certificate"),
+  new Option('--token <token>', 'a bearer token'),
+  new Option('--client-certificate <path>', 'a client certificate'),
+  new Option('--client-key <path>', 'the key of the client certificate'),
+  new Option('--as <user>', 'the user to impersonate'),
+  new Option('--as-uid <uid>', 'the UID to impersonate'),
+  new Option('--as-group <group>', 'a group to impersonate; may be repeated').argParser(repeated),
+  new Option('--as-user-extra <key=value>', 'an extra to impersonate; may be repeated').argParser(repeated),
+].map((option) => option.hideHelp());
+
+/** The options of kubectl that say where it goes and as whom. */
+export const clusterOptions: readonly Option[] = [
+  new Option('-n, --namespace <name>', 'the namespace; default: that of the context'),
+  new Option('--context <name>', 'the context of the kubeconfig'),
+  new Option('--kubeconfig <path>', 'the kubeconfig; default: KUBECONFIG or ~/.kube/config'),
+  ...rarer,
+];
+
+export const rarerOptionsHelp = `\nAlso as in kubectl: ${rarer.map(({ long }) => long).join(' ')}`;
+
+export function kubectlFlagsIn(values: OptionValues): KubectlFlags {
+  return Object.fromEntries(clusterOptions.map((option) => [option.name(), values[option.attributeName()]]));
+}
+
+/** Rewrites what kubectl accepts and commander does not: `-n=ml`, and a switch with `=true` or `=false`. */
+export function inCommanderSpelling(words: readonly string[]): readonly string[] {
+  return words.flatMap((word) => {
+    if (word === '--insecure-skip-tls-verify=false') return [];
+    if (word === '--insecure-skip-tls-verify=true') return ['--insecure-skip-tls-verify'];
+    return /^(-[ns])=(.*)$/.exec(word)?.slice(1) ?? [word];
+  });
+}

@@ -1,0 +1,54 @@
+import { isIP } from 'node:net';
+import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
+import { SocksClient } from 'socks';
+import { Agent, buildConnector, type Dispatcher, Pool, ProxyAgent } from 'undici';
+import { errorText } from '#core/base/error-text.ts';
+import type { Route, TlsSettings } from './credentials.ts';
+
+const connectMs = 5_000;
+
+/** Makes connections along a route: directly, or through its proxy. */
+export function dispatcherFor({ tls, proxy }: Route, options: Agent.Options): Dispatcher {
+  const connect = { ...tlsOptions(tls), timeout: connectMs, keepAlive: true, keepAliveInitialDelay: 15_000 };
+  if (proxy === undefined) return new Agent({ ...options, connect });
+  const url = new URL(proxy);
+  const secure = buildConnector({ ...connect, allowH2: false });
+  if (url.protocol.startsWith('socks5')) return new Agent({ ...options, connect: throughSocks(url, secure) });
+  // kubectl also checks the certificate of an HTTPS proxy against the cluster's authority. ProxyAgent would send the
+  // proxy's address as a server name, which TLS forbids.
+  const clientFactory = (origin: URL): Dispatcher =>
+    new Pool(origin, { connect: (target, done) => secure({ ...target, servername: '' }, done) });
+  return new ProxyAgent({ ...options, uri: proxy, requestTls: connect, proxyTls: connect, clientFactory });
+}
+
+function tlsOptions({ servername, ...tls }: TlsSettings): TlsSettings & Pick<ConnectionOptions, 'checkServerIdentity'> {
+  // Go trusts every certificate that is named as an authority, also one that is not a root.
+  const options = { ...tls, allowPartialTrustChain: true };
+  if (servername === undefined) return options;
+  if (isIP(servername) === 0) return { ...options, servername };
+  // TLS cannot send an address as the server's name, but the certificate is still checked against it.
+  return { ...options, checkServerIdentity: (_host, certificate) => checkServerIdentity(servername, certificate) };
+}
+
+/** undici's own SOCKS agent prints a warning that it is experimental, and sends addresses as server names. */
+function throughSocks(url: URL, secure: buildConnector.connector): buildConnector.connector {
+  const proxy = {
+    type: 5 as const,
+    host: withoutBrackets(url.hostname),
+    port: Number(url.port || 1080),
+    userId: decodeURIComponent(url.username),
+    password: decodeURIComponent(url.password),
+  };
+  return (target, done) => {
+    const isTls = target.protocol === 'https:';
+    const destination = { host: withoutBrackets(target.hostname), port: Number(target.port || (isTls ? 443 : 80)) };
+    SocksClient.createConnection({ command: 'connect', proxy, destination, timeout: connectMs })
+      .then(({ socket }) => (isTls ? secure({ ...target, httpSocket: socket }, done) : done(null, socket)))
+      .catch((error: unknown) => done(new Error(`the proxy ${url.host} failed: ${errorText(error)}`), null));
+  };
+}
+
+/** A host as sockets take it. URLs have an IPv6 address in brackets. */
+export function withoutBrackets(host: string): string {
+  return host.replace(/^\[(.*)\]$/, '$1');
+}

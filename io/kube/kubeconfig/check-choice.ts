@@ -1,0 +1,87 @@
+import type { Choice } from './choose-context.ts';
+import { KubeconfigError } from './kubeconfig-error.ts';
+import type { ClusterEntry, ExecEntry, UserEntry } from './kubeconfig-file.ts';
+
+const v1 = 'client.authentication.k8s.io/v1';
+const v1beta1 = 'client.authentication.k8s.io/v1beta1';
+const modes = ['Never', 'IfAvailable', 'Always'];
+
+/** Whether something is wrong, and the words for it. */
+type Fault = readonly [boolean, string];
+
+/** Refuses what kubectl refuses. Only the chosen cluster and user count: other entries may be broken. */
+export function checkChoice({ cluster, clusterName, user, userName }: Choice, isTls: boolean): void {
+  refuse(`cluster "${clusterName}"`, clusterFaults(cluster, isTls));
+  refuse(`user "${userName}"`, [...userFaults(user), ...execFaults(user.exec), ...(isTls ? loginFaults(user) : [])]);
+}
+
+function refuse(whose: string, faults: readonly Fault[]): void {
+  const found = faults.find(([isWrong]) => isWrong);
+  if (found !== undefined) throw new KubeconfigError(`${whose} of the kubeconfig ${found[1]}`);
+}
+
+function has<Entry extends object>(entry: Entry, ...fields: readonly (keyof Entry)[]): boolean {
+  return fields.some((field) => entry[field] !== undefined);
+}
+
+function both<Entry extends object>(entry: Entry, one: keyof Entry & string, other: keyof Entry & string): Fault {
+  return [has(entry, one) && has(entry, other), `has both ${one} and ${other}; remove one of them`];
+}
+
+function clusterFaults(cluster: ClusterEntry, isTls: boolean): Fault[] {
+  const proxy = cluster['proxy-url'];
+  const isProxy = proxy === undefined || (/^(https?|socks5):\/\//i.test(proxy) && URL.canParse(proxy));
+  const authorities = ['certificate-authority', 'certificate-authority-data'] as const;
+  return [
+    both(cluster, ...authorities),
+    ...(isTls ? authorities.map((field) => both(cluster, field, 'insecure-skip-tls-verify')) : []),
+    // The value may hold a password.
+    [!isProxy, 'has a proxy-url that is not a URL with http://, https:// or socks5://'],
+  ];
+}
+
+function userFaults(user: UserEntry): Fault[] {
+  const hasCertificate = has(user, 'client-certificate', 'client-certificate-data');
+  const hasExtra = Object.keys(user['as-user-extra'] ?? {}).length > 0;
+  return [
+    both(user, 'token', 'username'),
+    both(user, 'token', 'password'),
+    both(user, 'exec', 'auth-provider'),
+    ...(hasCertificate
+      ? [both(user, 'client-certificate', 'client-certificate-data'), both(user, 'client-key', 'client-key-data')]
+      : []),
+    [
+      hasCertificate && !has(user, 'client-key', 'client-key-data'),
+      'has a client certificate, and needs client-key too',
+    ],
+    [
+      (has(user, 'as-uid', 'as-groups') || hasExtra) && !has(user, 'as'),
+      'acts with a uid, groups or extras, and names no user to act as; add as, or --as',
+    ],
+  ];
+}
+
+function execFaults(exec: ExecEntry | undefined): Fault[] {
+  if (exec === undefined) return [];
+  const { apiVersion = '', interactiveMode = apiVersion === v1beta1 ? 'IfAvailable' : '' } = exec;
+  return [
+    [exec.command === undefined, 'needs exec.command'],
+    [![v1, v1beta1].includes(apiVersion), `has exec.apiVersion "${apiVersion}"; write ${v1} or ${v1beta1}`],
+    [!modes.includes(interactiveMode), `has exec.interactiveMode "${interactiveMode}"; write ${modes.join(' or ')}`],
+    [(exec.env ?? []).some(({ name }) => name === undefined), 'has an entry of exec.env without a name'],
+  ];
+}
+
+function loginFaults(user: UserEntry): Fault[] {
+  const provider = user['auth-provider']?.name ?? 'oidc';
+  const ways = ['token', 'tokenFile', 'username', 'client-certificate', 'client-certificate-data'] as const;
+  return [
+    both(user, 'tokenFile', 'username'),
+    [provider !== 'oidc', `has the auth-provider ${provider}, which kubectl no longer has; use a login helper (exec)`],
+    // kubectl asks for a name and a password here, which no API server accepts any more.
+    [
+      !has(user, ...ways, 'exec', 'auth-provider'),
+      'is missing or has no credentials; log in, or give --user or --token',
+    ],
+  ];
+}

@@ -1,0 +1,42 @@
+import { BlockList, isIP } from 'node:net';
+import { withoutBrackets } from '../connector.ts';
+
+/**
+ * The proxy that `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` give for a server, by the rules of Go. Those of Node and
+ * undici differ: they know no CIDR ranges, prefer the names in lower case, and also send loopback through the proxy.
+ */
+export function environmentProxy(server: URL, env: NodeJS.ProcessEnv): string | undefined {
+  const setting = (name: string): string => [env[name], env[name.toLowerCase()]].find(Boolean) ?? '';
+  const isTls = server.protocol === 'https:';
+  const proxy = setting(isTls ? 'HTTPS_PROXY' : 'HTTP_PROXY');
+  const host = withoutBrackets(server.hostname);
+  const port = server.port || (isTls ? '443' : '80');
+  const direct = ['127.0.0.0/8', '::1', ...setting('NO_PROXY').toLowerCase().split(',')];
+  if (proxy === '' || host === 'localhost' || direct.some((rule) => matches(rule.trim(), host, port))) return undefined;
+  return proxy.includes('://') ? proxy : `http://${proxy}`;
+}
+
+function matches(rule: string, host: string, port: string): boolean {
+  if (rule === '*') return true;
+  const [, network, bits] = /^(.+)\/(\d+)$/.exec(rule) ?? [];
+  if (network !== undefined) return isWithin(host, network, Number(bits));
+  const [, named = rule, onlyPort = port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(rule) ?? [];
+  return onlyPort === port && isHost(host, withoutBrackets(named));
+}
+
+/** `example.com` is that host and those below it. `.example.com` and `*.example.com` are only those below it. */
+function isHost(host: string, named: string): boolean {
+  if (named === '') return false;
+  if (isIP(host) !== 0) return isWithin(host, named);
+  const domain = named.replace(/^\*\./, '.');
+  return domain.startsWith('.') ? host.endsWith(domain) : host === domain || host.endsWith(`.${domain}`);
+}
+
+function isWithin(host: string, network: string, bits?: number): boolean {
+  const version = isIP(network);
+  const [family, allBits] = version === 4 ? (['ipv4', 32] as const) : (['ipv6', 128] as const);
+  if (version === 0 || isIP(host) !== version || (bits ?? 0) > allBits) return false;
+  const range = new BlockList();
+  range.addSubnet(network, bits ?? allBits, family);
+  return range.check(host, family);
+}

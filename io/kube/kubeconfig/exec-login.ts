@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { errorText } from '#core/base/error-text.ts';
+import { checkHelperPolicy } from './helper-policy.ts';
+import { KubeconfigError } from './kubeconfig-error.ts';
+import type { ClusterEntry, ExecEntry } from './kubeconfig-file.ts';
+import { runLoginProgram, type Login, type LoginSurroundings } from './login.ts';
+import { pemOf } from './pem.ts';
+
+const answer = z.object({
+  apiVersion: z.string(),
+  status: z.object({
+    token: z.string().nullish(),
+    clientCertificateData: z.string().nullish(),
+    clientKeyData: z.string().nullish(),
+    expirationTimestamp: z.iso.datetime({ offset: true }).nullish(),
+  }),
+});
+
+/** Runs the login helper that a user's `exec` names, by the protocol of `client.authentication.k8s.io`. */
+export async function execLogin(exec: ExecEntry, cluster: ClusterEntry, around: LoginSurroundings): Promise<Login> {
+  const { command = '', args = [], interactiveMode, installHint } = exec;
+  const refusal = (why: string): Error => new KubeconfigError(`the login helper ${command} ${why}`);
+  checkHelperPolicy(command, around.env);
+  const hasTerminal = around.hasTerminal === true && interactiveMode !== 'Never';
+  if (interactiveMode === 'Always' && !hasTerminal)
+    throw refusal('has interactiveMode Always, and stdin is not a terminal');
+  const env = { ...around.env, ...(await environmentOf(exec, cluster, hasTerminal)) };
+  const { failure, output } = await runLoginProgram(command, args, { ...around, env, hasTerminal }).catch(
+    (error: unknown) => {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw refusal(`did not run: ${errorText(error)}`);
+      throw refusal(`is not installed. ${installHint ?? 'Install it, or correct exec.command in the kubeconfig'}`);
+    },
+  );
+  if (failure !== undefined) throw refusal(`failed with ${failure}`);
+  return loginIn(output, exec, refusal);
+}
+
+async function environmentOf(exec: ExecEntry, cluster: ClusterEntry, interactive: boolean): Promise<NodeJS.ProcessEnv> {
+  const spec = { ...(exec.provideClusterInfo === true ? { cluster: await clusterInfo(cluster) } : {}), interactive };
+  return {
+    ...Object.fromEntries((exec.env ?? []).map(({ name = '', value = '' }) => [name, value])),
+    KUBERNETES_EXEC_INFO: JSON.stringify({ kind: 'ExecCredential', apiVersion: exec.apiVersion, spec }),
+  };
+}
+
+async function clusterInfo(cluster: ClusterEntry): Promise<object> {
+  const { extensions = [], 'certificate-authority': _file, ...told } = cluster;
+  const authority = await pemOf(cluster, 'certificate-authority');
+  return {
+    ...told,
+    'certificate-authority-data': authority === undefined ? undefined : Buffer.from(authority).toString('base64'),
+    config: extensions.find(({ name }) => name === 'client.authentication.k8s.io/exec')?.extension ?? null,
+  };
+}
+
+/** No message quotes the output, which may hold a token. */
+function loginIn(output: string, { apiVersion }: ExecEntry, refusal: (why: string) => Error): Login {
+  const said = answer.safeParse(jsonIn(output)).data;
+  if (said === undefined) throw refusal('printed no ExecCredential with a status, in JSON');
+  if (said.apiVersion !== apiVersion)
+    throw refusal(`answered in ${said.apiVersion}; write that as exec.apiVersion in the kubeconfig`);
+  const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = said.status;
+  const expiresAtMs = expirationTimestamp ? Date.parse(expirationTimestamp) : Infinity;
+  if (cert && key) return { token: token ?? undefined, certificate: { cert, key }, expiresAtMs };
+  if (!token || [cert, key].some(Boolean)) throw refusal('must give a token, or a certificate together with its key');
+  return { token, expiresAtMs };
+}
+
+function jsonIn(output: string): unknown {
+  try {
+    return JSON.parse(output);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,29 @@
+import { existsSync } from 'node:fs';
+import { delimiter, join, normalize, sep } from 'node:path';
+import { z } from 'zod';
+import { KubeconfigError } from './kubeconfig-error.ts';
+import { inKubeFolder } from './merge-files.ts';
+import { readYamlFile } from './yaml-file.ts';
+
+const kuberc = z.object({
+  credentialPluginPolicy: z.enum(['', 'AllowAll', 'DenyAll', 'Allowlist']).nullish(),
+  credentialPluginAllowlist: z.array(z.object({ command: z.string(), name: z.string() }).partial()).nullish(),
+});
+
+/** Throws if the user's kuberc forbids kubectl to run this login helper. */
+export function checkHelperPolicy(command: string, env: NodeJS.ProcessEnv): void {
+  if (env['KUBERC'] === 'off') return;
+  const path = [env['KUBERC']].find(Boolean) ?? inKubeFolder('kuberc', env);
+  const { credentialPluginPolicy: policy, credentialPluginAllowlist: list } =
+    readYamlFile(path, 'kuberc', kuberc) ?? {};
+  if (policy !== 'DenyAll' && policy !== 'Allowlist') return;
+  const allowed = (list ?? []).map((entry) => programPath(entry.command ?? entry.name ?? '', env));
+  if (policy === 'Allowlist' && allowed.includes(programPath(command, env))) return;
+  throw new KubeconfigError(`the login helper ${command} may not run: ${path} has credentialPluginPolicy ${policy}`);
+}
+
+function programPath(command: string, env: NodeJS.ProcessEnv): string {
+  if (command.includes(sep)) return normalize(command);
+  const places = (env['PATH'] ?? '').split(delimiter).map((folder) => join(folder, command));
+  return places.find((place) => existsSync(place)) ?? command;
+}

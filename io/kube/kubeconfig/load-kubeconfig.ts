@@ -1,0 +1,127 @@
+import type { CredentialSource } from '../credentials.ts';
+import { checkChoice } from './check-choice.ts';
+import { chooseContext, type Choice, type KubectlFlags } from './choose-context.ts';
+import { environmentProxy } from './environment-proxy.ts';
+import { execLogin } from './exec-login.ts';
+import { KubeconfigError } from './kubeconfig-error.ts';
+import { withoutEmpty } from './kubeconfig-file.ts';
+import type { Login, LoginSurroundings } from './login.ts';
+import { mergeFiles } from './merge-files.ts';
+import { oidcLogin } from './oidc-login.ts';
+import { ownPod, type OwnPod } from './own-pod.ts';
+import { UserCredentials } from './user-credentials.ts';
+
+/** The cluster to which kubectl would go with the same options and environment, and the user it would be there. */
+export interface Kubeconfig {
+  readonly credentials: CredentialSource & Pick<UserCredentials, 'token'>;
+  /** Empty if no context was used. */
+  readonly context: string;
+  readonly namespace: string;
+  /** The user who is impersonated. */
+  readonly actsAs: string | undefined;
+  /** Options that lead kubectl to this cluster as this user, even if the current context has changed since. */
+  readonly kubectlArguments: readonly string[];
+}
+
+export interface Surroundings extends LoginSurroundings {
+  /** Whether a pod reaches the API server of its own cluster directly, whatever `HTTPS_PROXY` says. */
+  readonly isDirectInPod?: boolean;
+  /** Where a pod has the files of its ServiceAccount, if not in the usual place. */
+  readonly accountFolder?: string;
+}
+
+/**
+ * Reads the kubeconfig by the rules of client-go's `tools/clientcmd`. Opens no connection and runs no login yet. Throws
+ * `KubeconfigError`.
+ */
+export function loadKubeconfig(given: KubectlFlags, around: Surroundings): Kubeconfig {
+  const flags = withoutEmpty(given);
+  const files = mergeFiles(flags.kubeconfig, around.env);
+  const chosen = chooseContext(files, flags);
+  const pod = ownPod(around.env, around.accountFolder);
+  // A context that names a cluster means that one, also if its entry is missing.
+  const isOwnCluster = pod !== undefined && chosen.clusterName === '' && chosen.cluster.server === undefined;
+  const choice = isOwnCluster ? inOwnCluster(chosen, pod, flags) : chosen;
+  const url = serverOf(choice, around.env, files.missing);
+  checkChoice(choice, url.protocol === 'https:');
+  const { cluster, user, contextName: context } = choice;
+  const pinned = withoutEmpty({ ...flags, context, namespace: '' });
+  return {
+    credentials: new UserCredentials({
+      cluster,
+      user,
+      server: `${url.origin}${url.pathname}`.replace(/\/+$/, ''),
+      proxy: isOwnCluster && around.isDirectInPod === true ? undefined : proxyOf(choice, url, around.env),
+      logIn: loginOf(choice, pinned, around),
+    }),
+    context,
+    namespace: choice.namespace ?? pod?.namespace ?? 'default',
+    actsAs: user.as,
+    kubectlArguments: argumentsOf(pinned),
+  };
+}
+
+/**
+ * The credentials of the operator, the data API and the dashboard: those of a kubeconfig, or else those of their pod. A pod
+ * often has `HTTPS_PROXY` for the way out of the cluster, and such a proxy does not reach the API server.
+ */
+export function programCredentials(env: NodeJS.ProcessEnv, accountFolder?: string): CredentialSource {
+  const place = accountFolder === undefined ? {} : { accountFolder };
+  return loadKubeconfig({}, { env, isDirectInPod: true, ...place }).credentials;
+}
+
+/** The credentials in one file. No variable of the environment changes where they lead. */
+export function credentialsIn(kubeconfig: string): CredentialSource {
+  return loadKubeconfig({ kubeconfig }, { env: {} }).credentials;
+}
+
+function inOwnCluster(choice: Choice, pod: OwnPod, flags: KubectlFlags): Choice {
+  const entries = {
+    currentContext: 'pod',
+    contexts: new Map([['pod', { cluster: 'pod', user: 'pod' }]]),
+    clusters: new Map([['pod', pod.cluster]]),
+    users: new Map([['pod', flags.token === undefined ? pod.user : {}]]),
+  };
+  const { context: _context, cluster: _cluster, user: _user, ...overrides } = flags;
+  const { cluster, user } = chooseContext(entries, overrides);
+  return { ...choice, cluster, user };
+}
+
+/** Without any server kubectl tries `localhost:8080`. No cluster listens there any more, but other programs do. */
+function serverOf({ cluster, clusterName }: Choice, env: NodeJS.ProcessEnv, missing: readonly string[]): URL {
+  const server = cluster.server ?? env['KUBERNETES_MASTER'];
+  if (!server) {
+    const lacks = missing.map((path) => `${path} does not exist`);
+    if (clusterName !== '') lacks.push(`the kubeconfig has no server for cluster "${clusterName}"`);
+    const wayOut = 'set KUBECONFIG or --kubeconfig, or run kubectl config use-context';
+    throw new KubeconfigError(`no cluster is configured: ${[...lacks, wayOut].join('; ')}`);
+  }
+  const url = URL.parse(server.includes('://') ? server : `http://${server}`);
+  if (url !== null && /^https?:$/.test(url.protocol)) return url;
+  throw new KubeconfigError(`the server of cluster "${clusterName}" is "${server}"; write it as https://HOST:PORT`);
+}
+
+function proxyOf({ cluster }: Choice, server: URL, env: NodeJS.ProcessEnv): string | undefined {
+  const proxy = cluster['proxy-url'] ?? environmentProxy(server, env);
+  if (proxy === undefined || /^(https?|socks5h?):$/.test(URL.parse(proxy)?.protocol ?? '')) return proxy;
+  const name = server.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
+  throw new KubeconfigError(`${name} is not a URL with http://, https:// or socks5://`);
+}
+
+/** Credentials that are written in the kubeconfig or given as options win over a login. */
+function loginOf(choice: Choice, pinned: KubectlFlags, around: Surroundings): (() => Promise<Login>) | undefined {
+  const { user, cluster } = choice;
+  const { exec } = user;
+  if ([user.token, user.tokenFile, user.username].some(Boolean)) return undefined;
+  if (user['auth-provider'] !== undefined) {
+    const readUser = (): Choice['user'] => chooseContext(mergeFiles(pinned.kubeconfig, around.env), pinned).user;
+    return () => oidcLogin(readUser, argumentsOf(pinned), around);
+  }
+  if (exec === undefined || [user['client-certificate'], user['client-certificate-data']].some(Boolean))
+    return undefined;
+  return () => execLogin(exec, cluster, around);
+}
+
+function argumentsOf(flags: KubectlFlags): readonly string[] {
+  return Object.entries(flags).flatMap(([name, value]) => [value].flat().map((each) => `--${name}=${String(each)}`));
+}

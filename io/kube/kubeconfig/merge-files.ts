@@ -1,0 +1,36 @@
+import { existsSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { KubeconfigError } from './kubeconfig-error.ts';
+import { readKubeconfigFile, type KubeconfigEntries } from './kubeconfig-file.ts';
+
+export interface MergedFiles extends KubeconfigEntries {
+  /** The files of the list that do not exist. */
+  readonly missing: readonly string[];
+}
+
+/**
+ * Reads the file of `--kubeconfig`, or else those of `KUBECONFIG`, or else `~/.kube/config`. The first file that has a
+ * name gives the whole entry of that name, and the first that has a current context gives that.
+ */
+export function mergeFiles(explicit: string | undefined, env: NodeJS.ProcessEnv): MergedFiles {
+  const usual = inKubeFolder('config', env);
+  const listed = env['KUBECONFIG'] ? env['KUBECONFIG'].split(delimiter).filter(Boolean) : [usual];
+  // The user of a pod may have a home that it cannot enter. That is no reason to stop.
+  const readFile = (path: string) => (path === usual && !existsSync(path) ? undefined : readKubeconfigFile(path));
+  const read = (explicit === undefined ? listed : [explicit]).map((path) => ({ path, file: readFile(path) }));
+  const files = read.flatMap(({ file }) => file ?? []);
+  if (explicit !== undefined && files.length === 0)
+    throw new KubeconfigError(`the kubeconfig cannot be read: ${explicit}: there is no such file`);
+  const lastFirst = files.toReversed();
+  return {
+    currentContext: files.find(({ currentContext }) => currentContext !== undefined)?.currentContext,
+    clusters: new Map(lastFirst.flatMap(({ clusters }) => [...clusters])),
+    users: new Map(lastFirst.flatMap(({ users }) => [...users])),
+    contexts: new Map(lastFirst.flatMap(({ contexts }) => [...contexts])),
+    missing: read.flatMap(({ path, file }) => (file === undefined ? [path] : [])),
+  };
+}
+
+export function inKubeFolder(name: string, env: NodeJS.ProcessEnv): string {
+  return join(env['HOME'] ?? env['USERPROFILE'] ?? '', '.kube', name);
+}

@@ -1,0 +1,38 @@
+import { errorText } from '#core/base/error-text.ts';
+import { KubeconfigError } from './kubeconfig-error.ts';
+import type { UserEntry } from './kubeconfig-file.ts';
+import { runLoginProgram, type Login, type LoginSurroundings } from './login.ts';
+
+/** kubectl renews a token this long before it expires. */
+const earlyMs = 10_000;
+
+/**
+ * The `id-token` of the auth-provider `oidc`. kubectl renews one that has expired, because it also stores the new refresh
+ * token in the kubeconfig. A provider may accept each refresh token only once, so renewing it here could log kubectl out.
+ */
+export async function oidcLogin(
+  readUser: () => UserEntry,
+  kubectlArguments: readonly string[],
+  around: LoginSurroundings,
+): Promise<Login> {
+  const stored = storedLogin(readUser());
+  if (stored.expiresAtMs > Date.now()) return stored;
+  const expired = 'the id-token of the kubeconfig has expired';
+  await runLoginProgram('kubectl', ['get', '--raw=/version', ...kubectlArguments], around).catch((error: unknown) => {
+    throw new KubeconfigError(`${expired}, and kubectl is needed to renew it: ${errorText(error)}`);
+  });
+  const renewed = storedLogin(readUser());
+  if (renewed.token === stored.token)
+    throw new KubeconfigError(`${expired}, and kubectl did not renew it; log in again`);
+  return renewed;
+}
+
+function storedLogin(user: UserEntry): Login {
+  const token = user['auth-provider']?.config?.['id-token'] ?? '';
+  const claims = Buffer.from(token.split('.')[1] ?? '', 'base64url').toString();
+  try {
+    return { token, expiresAtMs: (JSON.parse(claims) as { readonly exp: number }).exp * 1_000 - earlyMs };
+  } catch {
+    return { token, expiresAtMs: 0 };
+  }
+}

@@ -1,0 +1,24 @@
+import { readFile } from 'node:fs/promises';
+import { errorText } from '#core/base/error-text.ts';
+import { KubeconfigError } from './kubeconfig-error.ts';
+
+type PemField = 'certificate-authority' | 'client-certificate' | 'client-key';
+
+/** A certificate or key, which an entry has either as a path or, in the field with `-data`, as base64. */
+export async function pemOf(
+  entry: Partial<Record<PemField | `${PemField}-data`, string | undefined>>,
+  field: PemField,
+): Promise<string | undefined> {
+  const [path, data] = [entry[field], entry[`${field}-data`]];
+  if (data !== undefined) return Buffer.from(data, 'base64').toString();
+  return path === undefined ? undefined : await namedFile(field, path);
+}
+
+/** Reads the file that a field of the kubeconfig names. */
+export async function namedFile(field: string, path: string): Promise<string> {
+  try {
+    return await readFile(path, 'utf8');
+  } catch (error) {
+    throw new KubeconfigError(`the ${field} of the kubeconfig cannot be read: ${errorText(error)}`);
+  }
+}

@@ -1,0 +1,130 @@
+import { getCACertificates } from 'node:tls';
+import type { Credentials, CredentialSource, TlsSettings } from '../credentials.ts';
+import type { ClusterEntry, UserEntry } from './kubeconfig-file.ts';
+import type { Login } from './login.ts';
+import { namedFile, pemOf } from './pem.ts';
+
+/**
+ * How long credentials are used before their files are read again. Tokens of service accounts are renewed well before
+ * they expire, so this is often enough.
+ */
+const freshMs = 10_000;
+
+export interface UserAtCluster extends Pick<Credentials, 'server' | 'proxy'> {
+  readonly cluster: ClusterEntry;
+  readonly user: UserEntry;
+  /** Absent if the kubeconfig has the credentials itself. */
+  readonly logIn: (() => Promise<Login>) | undefined;
+}
+
+/**
+ * The credentials of a kubeconfig's user, kept up to date. A login may ask the user something, so it is repeated only when
+ * it has expired or the server has refused it, and calls that wait for it share one.
+ */
+export class UserCredentials implements CredentialSource {
+  readonly #of: UserAtCluster;
+  readonly #loginOf = new WeakMap<Credentials, Login | undefined>();
+  #login: Login | undefined;
+  #current: Promise<Credentials> | undefined;
+  #staleAtMs = 0;
+
+  constructor(of: UserAtCluster) {
+    this.#of = of;
+  }
+
+  read(): Promise<Credentials> {
+    if (this.#current !== undefined && Date.now() < this.#staleAtMs) return this.#current;
+    this.#staleAtMs = Infinity;
+    this.#current = this.#readAnew().then(
+      (credentials) => {
+        this.#staleAtMs = Math.min(Date.now() + freshMs, this.#login?.expiresAtMs ?? Infinity);
+        return credentials;
+      },
+      (error: unknown) => {
+        this.#staleAtMs = 0;
+        throw error;
+      },
+    );
+    return this.#current;
+  }
+
+  refused(credentials: Credentials): void {
+    // Many calls are refused at once. Only the first of them ends the login.
+    if (this.#staleAtMs === Infinity || this.#loginOf.get(credentials) !== this.#login) return;
+    this.#login = undefined;
+    this.#staleAtMs = 0;
+  }
+
+  /** The user's bearer token, if there is one. */
+  async token(): Promise<string | undefined> {
+    await this.read();
+    return tokenOf(this.#of.user, this.#login);
+  }
+
+  async #readAnew(): Promise<Credentials> {
+    const { server, proxy, cluster, user, logIn } = this.#of;
+    const headers = impersonation(user);
+    // kubectl sends no credentials without TLS.
+    if (server.startsWith('http:')) return { server, proxy, headers, tls: {} };
+    if (this.#login === undefined || this.#login.expiresAtMs <= Date.now()) this.#login = await logIn?.();
+    const tls = { ...(await trustOf(cluster)), ...(this.#login?.certificate ?? (await certificateOf(user))) };
+    const credentials = { server, proxy, tls, headers: { ...headers, ...(await authorization(user, this.#login)) } };
+    this.#loginOf.set(credentials, this.#login);
+    return credentials;
+  }
+}
+
+async function trustOf(cluster: ClusterEntry): Promise<TlsSettings> {
+  const servername = cluster['tls-server-name'];
+  const named = servername === undefined ? {} : { servername };
+  if (cluster['insecure-skip-tls-verify'] === true) return { ...named, rejectUnauthorized: false };
+  // Without an authority kubectl trusts those of the system. Node alone would trust only its own list.
+  const ca =
+    (await pemOf(cluster, 'certificate-authority')) ??
+    [...new Set([...getCACertificates('system'), ...getCACertificates('default')])].join('\n');
+  return { ...named, ca };
+}
+
+async function certificateOf(user: UserEntry): Promise<TlsSettings> {
+  const cert = await pemOf(user, 'client-certificate');
+  return cert === undefined ? {} : { cert, key: (await pemOf(user, 'client-key')) ?? '' };
+}
+
+async function authorization(user: UserEntry, login: Login | undefined): Promise<Record<string, string>> {
+  const token = await tokenOf(user, login);
+  if (token) return { authorization: `Bearer ${token}` };
+  if (user.username === undefined) return {};
+  return { authorization: `Basic ${Buffer.from(`${user.username}:${user.password ?? ''}`).toString('base64')}` };
+}
+
+/** The file wins over `token`, which counts only while the file cannot be read. */
+async function tokenOf({ token, tokenFile }: UserEntry, login: Login | undefined): Promise<string | undefined> {
+  if (tokenFile === undefined) return token ?? login?.token;
+  try {
+    return (await namedFile('tokenFile', tokenFile)).trim() || token;
+  } catch (error) {
+    if (token === undefined) throw error;
+    return token;
+  }
+}
+
+function impersonation(user: UserEntry): Credentials['headers'] {
+  if (user.as === undefined) return {};
+  const extras = Object.entries(user['as-user-extra'] ?? {});
+  const headers: (readonly [string, readonly string[]])[] = [
+    ['user', [user.as]],
+    ['uid', user['as-uid'] === undefined ? [] : [user['as-uid']]],
+    ['group', user['as-groups'] ?? []],
+    ...extras.map(([key, values]) => [`extra-${headerName(key)}`, values] as const),
+  ];
+  // A header is sent as Latin-1, and the server reads it as UTF-8.
+  const bytes = (value: string): string => Buffer.from(value).toString('latin1');
+  return Object.fromEntries(headers.map(([name, values]) => [`impersonate-${name}`, values.map(bytes)]));
+}
+
+/** Escapes what the name of a header cannot hold. */
+function headerName(key: string): string {
+  return key.replaceAll(/[^\w!#$&'*+.^`|~-]/gu, (character) =>
+    Buffer.from(character).toString('hex').toUpperCase().replaceAll(/../g, '%$&'),
+  );
+}
