@@ -10,6 +10,10 @@ const bin = (name: string): string => join(ROOT, 'node_modules', '.bin', name);
 const lint: Command = { name: 'lint and types', argv: ['node', bin('oxlint'), '--deny-warnings'] };
 const format: Command = { name: 'format', argv: ['node', bin('oxfmt'), '--check'] };
 const generated: Command = { name: 'generated files', argv: ['node', 'scripts/generate.ts', '--check'] };
+const python = (check: string): Command => ({
+  name: `Python ${check}`,
+  argv: ['node', 'tools/test-run/python-checks.ts', check],
+});
 const boundaries: Command = {
   name: 'boundaries',
   argv: ['node', bin('vitest'), 'run', '--project', 'unit', 'test/architecture.test.ts'],
@@ -20,7 +24,14 @@ const unit: Command = {
 };
 
 /** Checks that do not run the product. The slowest come first, so that two cores finish at about the same time. */
-export const staticChecks: readonly Command[] = [lint, generated, format];
+export const staticChecks: readonly Command[] = [
+  lint,
+  generated,
+  python('types'),
+  python('tests'),
+  python('lint'),
+  format,
+];
 
 /** All of `npm run check`. */
 export const allChecks: readonly Command[] = [...staticChecks, unit, boundaries];

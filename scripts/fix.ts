@@ -7,6 +7,7 @@ const steps: readonly Command[] = [
   { name: 'generated files', argv: ['node', 'scripts/generate.ts'] },
   { name: 'lint', argv: ['node', bin('oxlint'), '--fix'] },
   { name: 'format', argv: ['node', bin('oxfmt')] },
+  { name: 'Python', argv: ['node', 'tools/test-run/python-checks.ts', 'fix'] },
 ];
 
 let failed = 0;

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build, type BuildOptions, type Metafile } from 'esbuild';
+import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import { ROOT } from './command.ts';
 import { esmBanner } from './esm-banner.ts';
 
@@ -12,6 +13,7 @@ const options: BuildOptions = {
   format: 'esm',
   outExtension: { '.js': '.mjs' },
   banner: { js: esmBanner },
+  define: { ARPEGGIO_PYTHON_SOURCES: JSON.stringify(pythonSources()) },
   sourcemap: 'linked',
   sourcesContent: false,
   legalComments: 'none',

@@ -4,6 +4,9 @@ import type { TaskMessage } from './task-message.ts';
 import { suspicionText, type Suspicion } from './suspicion.ts';
 import { deathsHeader, deliveriesHeader, suspectHeader } from './task-message.ts';
 
+/** A task that has killed this many workers, each while it ran alone, is not run again. */
+export const MOST_DEATHS = 3;
+
 /** What happened to a message in the workers that had it before, during the current retry. */
 export interface Losses {
   /** The task had begun and was interrupted, for whatever reason. */

@@ -128,6 +128,8 @@ export const workerPoolReadyReasons = {
     'The image of a Celery pool has no program of the name in spec.celery.command, which is python when absent.',
   CeleryMissing: 'The Python of the image has no Celery.',
   CeleryTooOld: 'The image has a Celery before 5.2.',
+  CeleryUnsupported:
+    "The image's Celery, kombu or redis-py lacks something that the launcher needs; the message names it.",
   RedisMissing: "The image has Celery without its client for Redis, which pip installs with 'celery[redis]'.",
   PoolMissing: 'The image cannot load spec.celery.pool: gevent or eventlet is not installed, say.',
   DevicesUnknown: 'accelerator.perTask needs the UUIDs of the MIG devices, and nvidia-smi does not list them.',

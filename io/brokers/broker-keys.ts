@@ -51,6 +51,11 @@ export class BrokerKeys {
     return `${this.#prefix}arp:traffic`;
   }
 
+  /** How many messages workers have taken so far, by queue. */
+  get taken(): string {
+    return `${this.traffic}:taken`;
+  }
+
   /** The names of all Celery workers' books (`CeleryBook`), each with what its worker says of itself. */
   get books(): string {
     return `${this.#prefix}arp:books`;

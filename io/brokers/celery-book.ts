@@ -1,5 +1,5 @@
 /**
- * The messages that one start of a Celery worker's container holds. `core/celery/worker-launcher.ts` gives each start its
+ * The messages that one start of a Celery worker's container holds. The launcher (`python/`) gives each start its
  * own keys for them, so it is known exactly what a vanished pod had.
  */
 export interface CeleryBook {

@@ -1,14 +1,13 @@
 import { cutText } from '#core/base/cut-text.ts';
+import { unfitExitCode } from '#core/celery/launcher-terms.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
 import type { PodFacts } from './pool-pods.ts';
 import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
 
-/** The exit code of `core/celery/worker-launcher.ts` when the image cannot run. Its message begins with the reason. */
-const unfitExitCode = 78;
-
 const launcherReasons: ReadonlySet<string> = new Set<WorkerPoolReadyReason>([
   'CeleryMissing',
   'CeleryTooOld',
+  'CeleryUnsupported',
   'RedisMissing',
   'PoolMissing',
   'DevicesUnknown',

@@ -52,6 +52,7 @@ export const connectionVersionAnnotation = 'arpeggio.dev/connection-version';
 /** All fields that the operator sets in a pool's Deployment. Fields that are not listed belong to the cluster. */
 export function buildDeployment(pool: WorkerPool, inputs: DeploymentInputs): DesiredDeployment {
   const { name, namespace, uid } = pool.metadata;
+  const runtime = runtimeOf(pool, inputs);
   return {
     metadata: {
       name,
@@ -64,7 +65,8 @@ export function buildDeployment(pool: WorkerPool, inputs: DeploymentInputs): Des
       revisionHistoryLimit: 3,
       selector: { matchLabels: selectorOfPool(name) },
       strategy: { type: 'RollingUpdate', rollingUpdate: rollingUpdateOf(pool) },
-      template: buildTemplate(pool, inputs),
+      ...defined({ minReadySeconds: runtime.minReadySeconds }),
+      template: buildTemplate(pool, inputs, runtime),
     },
   };
 }
@@ -76,7 +78,7 @@ function rollingUpdateOf({ spec }: WorkerPool): { maxSurge: number | string; max
     : { maxSurge: 0, maxUnavailable: 1 };
 }
 
-function buildTemplate(pool: WorkerPool, inputs: DeploymentInputs): Desired<V1PodTemplateSpec> {
+function buildTemplate(pool: WorkerPool, inputs: DeploymentInputs, runtime: PodRuntime): Desired<V1PodTemplateSpec> {
   const { connectionVersion } = inputs;
   const annotations = { ...pool.spec.podAnnotations, ...defined({ [connectionVersionAnnotation]: connectionVersion }) };
   return {
@@ -84,16 +86,15 @@ function buildTemplate(pool: WorkerPool, inputs: DeploymentInputs): Desired<V1Po
       labels: labelsOfPool(pool.metadata.name),
       ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
     },
-    spec: buildPodSpec(pool, inputs),
+    spec: buildPodSpec(pool, inputs, runtime),
   };
 }
 
-function buildPodSpec(pool: WorkerPool, inputs: DeploymentInputs): Desired<V1PodSpec> {
+function buildPodSpec(pool: WorkerPool, inputs: DeploymentInputs, runtime: PodRuntime): Desired<V1PodSpec> {
   const { spec } = pool;
   const { serviceAccountName, priorityClassName, runtimeClassName, nodeSelector, imagePullSecrets } = spec;
   const tolerations = buildTolerations(spec);
   const affinity = buildAffinity(spec);
-  const runtime = runtimeOf(pool, inputs);
   const { volumes, volumeMounts } = buildVolumes(spec, { ...inputs, folders: runtime.folders });
   return {
     // Tasks get no access to the Kubernetes API unless the pool names a service account.

@@ -6,6 +6,8 @@ export interface PodRuntime {
   /** The user and group of the worker, unless its namespace assigns them. */
   readonly user: { readonly runAsUser: number; readonly runAsGroup: number; readonly fsGroup: number };
   readonly graceSeconds: number;
+  /** For how long a new pod must run before a rollout stops an old one. Absent where a probe says that it works. */
+  readonly minReadySeconds?: number;
   /** The container's fields that depend on the program. */
   readonly container: Desired<Omit<V1Container, 'name' | 'image'>>;
   /** Folders that the worker can write to, beside those of the pool's spec. */

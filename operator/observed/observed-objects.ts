@@ -7,7 +7,10 @@ export interface Deployment extends KubeObject {
     readonly template?: {
       readonly metadata?: { readonly annotations?: Readonly<Record<string, string>> };
       readonly spec?: {
-        readonly containers?: readonly { readonly command?: readonly string[] }[];
+        readonly containers?: readonly {
+          readonly command?: readonly string[];
+          readonly startupProbe?: { readonly exec?: { readonly command?: readonly string[] } };
+        }[];
         readonly volumes?: readonly ObservedVolume[];
       };
     };

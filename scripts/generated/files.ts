@@ -8,6 +8,7 @@ import { buildKeptArgumentsExpression, buildSameFileExpression } from '#core/res
 import { mutableSpecKeys } from '#core/resources/workflow.ts';
 import { buildChartReadme } from './chart-readme.ts';
 import { buildGrafanaBoard } from './grafana-board.ts';
+import { buildLauncherValues, launcherValuesPath } from './launcher-values.ts';
 import { buildMetricsPage } from './metrics-page.ts';
 import { buildReferencePage } from './reference-page.ts';
 
@@ -26,6 +27,7 @@ export function buildGeneratedFiles(): ReadonlyMap<string, string> {
   files.set('docs/reference.md', buildReferencePage());
   files.set('docs/metrics.md', buildMetricsPage());
   files.set('charts/arpeggio/files/grafana-dashboard.json', buildGrafanaBoard());
+  files.set(launcherValuesPath, buildLauncherValues());
   return files;
 }
 

@@ -2,6 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, describe } from 'vitest';
 import { CELERY_NAMESPACE } from '../../tools/demo/celery-app.ts';
 import { endFullLevel } from '../../tools/cluster/teardown.ts';
+import { testBrokenReleases } from './broken-releases.ts';
 import { testCeleryApp, testCeleryAppAtRest, testCeleryPage } from './celery-app.ts';
 import { testCeleryPoolFields } from './celery-pool-fields.ts';
 import { EffectsLab } from './effects-lab.ts';
@@ -83,6 +84,7 @@ describe('on both nodes', () => {
   lane('pools with GPUs', () => testGpuPools(tidyLabOf('gpus')));
   lane('large values', () => testLargeValues(labOf('on-volume'), labOf('in-bucket')));
   lane('dead letters', () => testKeptDeadLetters(tidyLabOf('letters')));
+  lane('releases that cannot start', () => testBrokenReleases(labOf('releases')));
   lane('the manual', () => testCeleryPage(celeryApp));
 });
 

@@ -1,9 +1,15 @@
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { runPython, withGreenPools, type CeleryRelease } from '../support/celery.ts';
+import { packLauncher } from '#operator/desired/runtimes/launcher.ts';
+import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
+import { celeryPython, runPython, withGreenPools, type CeleryRelease } from '../support/celery.ts';
 import { launchCelery, startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
@@ -115,6 +121,46 @@ test.each([
   const pod = await launchCelery({ app, redisUrl: redis.url(), podUid: 'wrong', ...wrong });
   await once(pod.child, 'close');
   expect([pod.child.exitCode, pod.output().trim().split('\n').at(-1)]).toEqual([78, expect.stringContaining(sentence)]);
+});
+
+test('a traceback names file and line of the launcher, and shows the line', async () => {
+  const pod = await launchCelery({ app: '/tmp/nowhere.py', redisUrl: redis.url(), podUid: 'traceback' });
+  await once(pod.child, 'close');
+  const [, line = '', text] =
+    /File "arpeggio_launcher\/app_import.py", line (\d+), in \w+\n(.*)/.exec(pod.output()) ?? [];
+  const source = readFileSync(new URL('../../python/arpeggio_launcher/app_import.py', import.meta.url), 'utf8');
+  expect(text?.trim(), pod.output()).toContain('find_app(');
+  expect(source.split('\n')[Number(line) - 1]?.trim()).toBe(text?.trim());
+});
+
+test.each([
+  [
+    'has no kombu.transport.redis.Channel._brpop_start, which the launcher needs',
+    'from kombu.transport.redis import Channel; del Channel._brpop_start',
+  ],
+  [
+    "lacks a name that the launcher imports (cannot import name 'MultiChannelPoller' from 'kombu.transport.redis'",
+    'import kombu.transport.redis as module; del module.MultiChannelPoller',
+  ],
+])('a release of Celery that is built otherwise is refused by name: %s', async (trouble, change) => {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-other-celery-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'sitecustomize.py'), change);
+  const options = { app, redisUrl: redis.url(3), podUid: 'other', env: { PYTHONPATH: folder } };
+  const pod = await launchCelery({ ...options, release: '5.7.0' });
+  await once(pod.child, 'close');
+  expect(pod.output()).toContain(`CeleryUnsupported: Celery 5.7.0 with kombu 5.7.0 and redis 8.1.0 ${trouble}`);
+  expect(pod.output()).toMatch(/: install a Celery from 5.2 to 5.7, or upgrade Arpeggio\n$/);
+  expect(pod.child.exitCode).toBe(78);
+});
+
+test('a launcher that is larger than an argument may be still reaches Python', async () => {
+  const noise = createHash('shake256', { outputLength: 300_000 }).digest('hex');
+  const main = `import sys\nnoise = '${noise}'\ndef main(): print(len(noise), *sys.argv[1:])`;
+  const { words } = packLauncher({ ...pythonSources(), 'arpeggio_launcher/__main__.py': main });
+  expect(words.length).toBeGreaterThan(4);
+  const printed = execFileSync(await celeryPython({}), ['-c', ...words, '-A', 'shop'], { encoding: 'utf8' });
+  expect(printed).toBe('600000 -A shop\n');
 });
 
 test('a worker waits for a broker that is away, and says so', async () => {

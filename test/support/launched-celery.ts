@@ -3,9 +3,9 @@ import { mkdtemp, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Redis } from 'ioredis';
-import { workerLauncher } from '#core/celery/worker-launcher.ts';
 import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
 import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { launcher } from '#operator/desired/runtimes/launcher.ts';
 import { startBoundProcess, type BoundProcess } from './bound-process.ts';
 import { celeryPython, moduleOf, type CeleryOptions } from './celery.ts';
 
@@ -38,7 +38,7 @@ export async function launchCelery(options: LaunchOptions): Promise<BoundProcess
   for (const [key, value] of Object.entries(options.connection ?? {})) await writeFile(join(folder, key), value);
   const own = ['--pool', pool, '--concurrency', String(concurrency), '-l', 'INFO', ...(options.args ?? [])];
   const words = ['-A', moduleOf(options), 'worker', ...own];
-  const pod = startBoundProcess([python, '-c', workerLauncher, ...words], {
+  const pod = startBoundProcess([python, '-c', ...launcher.words, ...words], {
     cwd: dirname(app),
     env: {
       CELERY_BROKER_URL: options.amqpUrl ?? redisUrl,

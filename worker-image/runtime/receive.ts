@@ -1,7 +1,7 @@
 import { msOf } from '#core/base/iso-date.ts';
 import { carrierTask } from '#core/celery/carrier.ts';
 import type { DecodeError } from '#core/celery/decode-error.ts';
-import { lossesOf } from '#core/celery/redelivery.ts';
+import { lossesOf, MOST_DEATHS } from '#core/celery/redelivery.ts';
 import { mostDeathsHeader, onLostHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { mappedTask } from '#core/celery/map-call.ts';
 import { unknownSinceMs } from '#core/celery/unknown-since.ts';
@@ -14,9 +14,6 @@ import type { TaskInfos } from './call-runner.ts';
 import { decodeMessage } from './inflate.ts';
 import type { RateLimits } from './rate-limits.ts';
 import { withTaskDefaults } from './task-defaults.ts';
-
-/** A task is not run again after so many workers have died while they ran it and nothing else. */
-const MAX_DEATHS = 3;
 
 /**
  * How long a message waits for workers that know its task. Kubernetes gives up the rollout of a Deployment after the
@@ -77,7 +74,7 @@ function lostBefore(message: TaskMessage): Outcome | undefined {
     return { kind: 'Lost', message: 'the worker that had it before was lost, and retry.onLost is Fail' };
   }
   const isTriedElsewhere = message.headers.has(mostDeathsHeader);
-  const most = isTriedElsewhere ? Number(message.headers.get(mostDeathsHeader)) : MAX_DEATHS;
+  const most = isTriedElsewhere ? Number(message.headers.get(mostDeathsHeader)) : MOST_DEATHS;
   return deaths >= most ? { kind: 'Poisonous', deaths, isTriedElsewhere } : undefined;
 }
 

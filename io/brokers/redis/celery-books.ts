@@ -9,7 +9,7 @@ import { handBackHeld, type HandBackPorts } from './hand-back-held.ts';
 import { returnedByRabbit } from './returned-by-rabbit.ts';
 
 /** The member of a book's index that is no message: its score says when the worker last reported. */
-const REPORTED = 'arp:reported';
+export const REPORTED = 'arp:reported';
 
 /**
  * Removes books without messages whose worker does not report. A worker that is about to start enters its own again.

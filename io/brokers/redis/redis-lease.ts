@@ -5,7 +5,7 @@ import { answered } from './answered.ts';
 import { renewScript } from './scripts.ts';
 
 /** How long a lease lasts. It is renewed every two seconds. */
-const LEASE_MS = 10_000;
+export const LEASE_MS = 10_000;
 const TAGS_A_CALL = 1_000;
 
 const renewLease = redisScript(renewScript);

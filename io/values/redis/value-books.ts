@@ -2,6 +2,10 @@ import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { pathOf, ValueStoreFailure, type ValuePlace, type ValueStore } from '../value-store.ts';
 
+/** Two sets below the prefix of the results: the runs that may have values, and those that workers are to clear. */
+export const valueRunsKey = 'arp:values';
+export const leftValuesKey = `${valueRunsKey}:left`;
+
 /** Values that the operator has left to workers to delete. */
 export interface LeftValues {
   readonly run: string;
@@ -16,11 +20,13 @@ export interface LeftValues {
 export class ValueBooks {
   readonly #redis: Redis;
   readonly #key: string;
+  readonly #leftKey: string;
 
   /** `prefix` is the connection's `resultKeyPrefix`. */
   constructor(redis: Redis, prefix: string) {
     this.#redis = redis;
-    this.#key = `${prefix}arp:values`;
+    this.#key = prefix + valueRunsKey;
+    this.#leftKey = prefix + leftValuesKey;
   }
 
   async enter(run: string): Promise<void> {
@@ -49,10 +55,6 @@ export class ValueBooks {
 
   async finish({ run, request }: LeftValues): Promise<void> {
     await this.#redis.srem(this.#leftKey, `${run} ${request}`);
-  }
-
-  get #leftKey(): string {
-    return `${this.#key}:left`;
   }
 }
 

@@ -1,6 +1,5 @@
 import type { V1EnvVar, V1Probe } from '@kubernetes/client-node';
 import { defined } from '#core/base/defined.ts';
-import { workerLauncher } from '#core/celery/worker-launcher.ts';
 import { kibibytesOf } from '#core/resources/child-limits.ts';
 import { celeryVariables } from '#core/resources/celery-worker.ts';
 import type { CeleryWorkerSettings } from '#core/resources/celery-worker.ts';
@@ -9,6 +8,7 @@ import type { Desired } from '../desired.ts';
 import { handBackSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
 import { sharedMemoryOf } from '../pod-volumes.ts';
 import { buildEnvironment, type EnvironmentInputs } from '../worker-environment.ts';
+import { launcher } from './launcher.ts';
 
 /** The first user that is added to an image has this number. Files of such images are often for that user only. */
 const firstUser = 1_000;
@@ -43,7 +43,7 @@ export function celeryRuntime(pool: WorkerPool, inputs: CeleryInputs): PodRuntim
       sharedMemoryOf(),
     ],
     container: {
-      command: [...python, '-c', literal(workerLauncher)],
+      command: [...python, '-c', ...launcher.words.map(literal)],
       args: workerArguments(spec, celery),
       env: [...connectionVariables(inputs.connection), ...buildEnvironment(pool, inputs, variables)],
       startupProbe: isOnline(python),
@@ -98,15 +98,11 @@ function ownVariables(
 
 /**
  * A pod is ready once its worker is online, so that a rollout never replaces working pods by broken ones. Afterwards
- * nothing is asked: work must not make a pod unready. The launcher writes into the file when the worker is online.
- *
- * The question waits for that, because each answer "not yet" is a Warning among the events of the pod.
+ * nothing is asked: work must not make a pod unready.
  */
 function isOnline(python: readonly string[]): Desired<V1Probe> {
-  const isEmpty = "os.path.getsize('/dev/termination-log') == 0";
-  const question = `import os, time; any(${isEmpty} and time.sleep(.2) for _ in range(250)); raise SystemExit(${isEmpty})`;
   return {
-    exec: { command: [...python, '-S', '-c', question] },
+    exec: { command: [...python, '-S', '-c', literal(launcher.probe)] },
     periodSeconds: 1,
     timeoutSeconds: 60,
     // A day at least: a worker may wait for its broker, and another start would not help it.

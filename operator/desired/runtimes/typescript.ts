@@ -13,6 +13,8 @@ export function typescriptRuntime(pool: WorkerPool, inputs: EnvironmentInputs): 
   return {
     user: { runAsUser: pool.spec.runAsUser ?? workerUser, runAsGroup: workerUser, fsGroup: workerUser },
     graceSeconds: inputs.drainSeconds + handBackSeconds,
+    // A worker whose tasks cannot be loaded ends within seconds. A startup probe would change the released pods.
+    minReadySeconds: 10,
     folders: [],
     container: {
       env: buildEnvironment(pool, inputs, limitsOf(pool)),

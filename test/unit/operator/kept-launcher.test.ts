@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
-import { launcherProtocol, workerLauncher } from '#core/celery/worker-launcher.ts';
+import { launcherProtocol } from '#core/celery/launcher-terms.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import { buildDeployment, type DesiredDeployment } from '#operator/desired/deployment.ts';
 import { keepLauncher } from '#operator/desired/kept-launcher.ts';
+import { launcher, type Launcher } from '#operator/desired/runtimes/launcher.ts';
 import type { Deployment } from '#operator/observed/observed-objects.ts';
 
-const older = `${launcherProtocol}\nprint('an earlier release')`;
+const older: Launcher = { words: [`${launcherProtocol}print('an earlier release')`], probe: 'its own probe' };
 
 function desiredOf(spec: Partial<WorkerPoolSpec> = {}, replicas = 2): DesiredDeployment {
   const metadata = { name: 'shop', namespace: 'ml', uid: 'u', resourceVersion: '1', generation: 1 };
@@ -14,16 +15,24 @@ function desiredOf(spec: Partial<WorkerPoolSpec> = {}, replicas = 2): DesiredDep
   return buildDeployment(pool, { replicas, queueNames: ['cpu'], connection: 'arpeggio', defaultImage: 'worker:0' });
 }
 
-/** A Deployment as an operator with this launcher made it. */
-function madeWith(launcher: string, edited = launcher): Deployment {
-  const text = JSON.stringify(desiredOf()).replaceAll(JSON.stringify(workerLauncher), () => JSON.stringify(launcher));
-  const made = keepLauncher(JSON.parse(text) as DesiredDeployment, { isWorking: false });
-  const found = JSON.stringify(made).replaceAll(JSON.stringify(launcher), () => JSON.stringify(edited));
-  return JSON.parse(found) as Deployment;
+function withTexts<T>(deployment: T, from: Launcher, to: Launcher): T {
+  const textOf = (words: readonly string[]): string => JSON.stringify(words).slice(1, -1);
+  const text = JSON.stringify(deployment)
+    .replace(textOf(from.words), () => textOf(to.words))
+    .replace(textOf([from.probe]), () => textOf([to.probe]));
+  return JSON.parse(text) as T;
 }
 
-const launcherOf = ({ spec }: DesiredDeployment): string | undefined =>
-  spec.template.spec?.containers[0]?.command?.at(-1);
+/** A Deployment as an operator with this launcher made it. */
+function madeWith(own: Launcher, edited = own): Deployment {
+  const made = keepLauncher(withTexts(desiredOf(), launcher, own), { isWorking: false });
+  return withTexts(made, own, edited) as Deployment;
+}
+
+function launcherOf({ spec }: DesiredDeployment): object {
+  const { command, startupProbe } = spec.template.spec?.containers[0] ?? {};
+  return { words: command?.slice(2), probe: startupProbe?.exec?.command?.at(-1) };
+}
 
 test.each([
   { why: 'pods that work keep it', isWorking: true, kept: true },
@@ -32,13 +41,19 @@ test.each([
   { why: 'pods that are replaced anyway get the new one', isWorking: true, spec: { image: 'shop:2' }, kept: false },
   {
     why: 'one that the operator does not understand is replaced',
-    deployment: madeWith("print('protocol 0')"),
+    deployment: madeWith({ ...older, words: [launcherProtocol.replace('1', '10')] }),
     isWorking: true,
     kept: false,
   },
   {
     why: 'one that somebody edited is replaced',
-    deployment: madeWith(older, `${older} # edited`),
+    deployment: madeWith(older, { ...older, words: [...older.words, 'edited'] }),
+    isWorking: true,
+    kept: false,
+  },
+  {
+    why: 'one whose probe somebody edited is replaced',
+    deployment: madeWith(older, { ...older, probe: 'edited' }),
     isWorking: true,
     kept: false,
   },
@@ -46,5 +61,5 @@ test.each([
 ])('the launcher of an earlier release: $why', ({ isWorking, spec, replicas, kept, ...more }) => {
   const deployment = 'deployment' in more ? more.deployment : madeWith(older);
   const chosen = keepLauncher(desiredOf(spec, replicas), { isWorking, ...(deployment && { deployment }) });
-  expect(launcherOf(chosen)).toBe(kept ? older : workerLauncher);
+  expect(launcherOf(chosen)).toEqual(kept ? older : launcher);
 });

@@ -1,0 +1,31 @@
+import { deflateSync } from 'node:zlib';
+import { launcherProtocol } from '#core/celery/launcher-terms.ts';
+import { pythonSources, type PythonSources } from './python-sources.ts';
+
+/** The Python in the pod of a Celery pool. It needs nothing in the image but Celery. */
+export interface Launcher {
+  /** What follows `python -c`, before Celery's own options: a short program, and the package that it unpacks. */
+  readonly words: readonly string[];
+  /** The program of the startup probe. */
+  readonly probe: string;
+}
+
+/** Linux refuses an argument of 128 KiB. All arguments together may have 2 MiB, and a Deployment 1.5 MB. */
+const PART_CHARACTERS = 100_000;
+
+export function packLauncher(sources: PythonSources): Launcher {
+  const modules = Object.entries(sources).filter(([path]) => path.startsWith('arpeggio_launcher/'));
+  const packed = deflateSync(JSON.stringify(Object.fromEntries(modules)), { level: 9 }).toString('base64');
+  const parts = Array.from({ length: Math.ceil(packed.length / PART_CHARACTERS) }, (_, at) =>
+    packed.slice(at * PART_CHARACTERS, (at + 1) * PART_CHARACTERS),
+  );
+  const command = (name: string): string => {
+    const text = sources[`pod_commands/${name}.py`];
+    if (text === undefined) throw new Error(`python/pod_commands/${name}.py is missing`);
+    return text;
+  };
+  return { words: [launcherProtocol + command('bootstrap'), ...parts], probe: command('startup_probe') };
+}
+
+/** The launcher of this release. */
+export const launcher: Launcher = packLauncher(pythonSources());

@@ -1,0 +1,19 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** The text of each file, by its path below `python/`. */
+export type PythonSources = Readonly<Record<string, string>>;
+
+/** Set in a bundle, which has no folder `python/` beside it. */
+declare const ARPEGGIO_PYTHON_SOURCES: PythonSources | undefined;
+
+/** The Python that runs in the pods of Celery pools, in the order of the paths. */
+export function pythonSources(): PythonSources {
+  if (typeof ARPEGGIO_PYTHON_SOURCES === 'object') return ARPEGGIO_PYTHON_SOURCES;
+  const root = join(import.meta.dirname, '../../../python');
+  const paths = ['arpeggio_launcher', 'pod_commands'].flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`),
+  );
+  const modules = paths.filter((path) => path.endsWith('.py')).toSorted();
+  return Object.fromEntries(modules.map((path) => [path, readFileSync(join(root, path), 'utf8')]));
+}

@@ -1,0 +1,35 @@
+"""The first steps, whose order matters: some must come before Celery is imported, and before gevent patches Python.
+
+This module and those that it imports at the top also run on Python 3.6, so that such an image hears what it lacks.
+"""
+
+import os
+import signal
+import sys
+
+from .image_check import import_celery, refuse_release, require_python
+from .process_title import show_celery_command
+
+
+def main() -> None:
+    # Until Celery listens for signals, the first process of a container would ignore SIGTERM.
+    signal.signal(signal.SIGTERM, lambda *_: os._exit(143))
+    show_celery_command(sys.argv[1:])
+    require_python()
+
+    from .hang_guard import HangGuard
+    from .pod import Pod
+
+    pod = Pod(os.environ)
+    guard = HangGuard(pod.options.get('hangingSeconds') or 60)
+    guard.start_process()
+    import_celery(pod.pool_type)
+    try:
+        from .run_worker import run_worker
+    except ImportError as error:
+        refuse_release('lacks a name that the launcher imports ({})'.format(error))
+    sys.exit(run_worker(pod, guard, sys.argv[1:]))
+
+
+if __name__ == '__main__':
+    main()

@@ -1,0 +1,28 @@
+"""Says in one sentence why the application cannot be imported."""
+
+from __future__ import annotations
+
+import os
+import traceback
+from typing import Any, Callable
+
+from celery import Celery
+
+from .pod_status import refuse
+
+
+def find_app_or_refuse(find_app: Callable[..., Celery], name: str, *args: Any, **kwargs: Any) -> Celery:
+    try:
+        return find_app(name, *args, **kwargs)
+    except Exception as error:
+        traceback.print_exc()
+        refuse('AppNotImportable', explain(name, error))
+
+
+def explain(name: str, error: BaseException) -> str:
+    missing = error.name if isinstance(error, ModuleNotFoundError) else None
+    if missing == name and ':' in name:
+        error = error.__context__ or error  # For proj:nothing, the module exists and has no such attribute.
+    is_misnamed = missing and (name.replace(':', '.') + '.').startswith(missing.replace(':', '.') + '.')
+    hint = f'; write spec.celery.app as after celery -A in the folder {os.getcwd()}' if is_misnamed else ''
+    return f'the Celery app {name} cannot be imported: {type(error).__name__}: {error}{hint}'

@@ -1,0 +1,127 @@
+"""Settings that win over those of the application, also where Django holds them."""
+
+from __future__ import annotations
+
+import os
+import ssl
+from typing import Any
+from urllib.parse import unquote
+
+from celery import Celery
+from celery.app.utils import Settings
+
+from .pod import Pod
+from .pod_status import log
+from .servers import Servers, places_in
+
+# kombu would hand the message of a long task to another worker. The operator returns those of dead workers.
+TEN_YEARS_SECONDS = 315_360_000
+# Without a timeout, Celery would never notice that a master behind Sentinels hangs.
+SENTINEL_TIMEOUT_SECONDS = 15
+PREFIX_KEYS = {'broker_transport_options': 'keyPrefix', 'result_backend_transport_options': 'resultKeyPrefix'}
+
+
+class AppSettings:
+    def __init__(self, pod: Pod, servers: Servers, books_name: str) -> None:
+        self._servers = servers
+        self.replaced = {**_for_delivery(pod, servers), **_for_servers(pod, servers)}
+        # Dictionaries of which the application keeps its other entries.
+        self.merged: dict[str, dict[str, Any]] = {
+            'broker_transport_options': _broker_options(pod, servers, books_name),
+            'result_backend_transport_options': dict(
+                servers.results_sentinels, global_keyprefix=servers.results_prefix
+            ),
+        }
+        for key, value in pod.options.get('merge', {}).items():
+            self.merged[key] = {**value, **self.merged.get(key, {})}
+        # Prefixes of keys that the application names, and the connection does not.
+        self.other_prefixes: set[str] = set()
+
+    def put_into_app(self, sender: Celery, **_: object) -> None:
+        self.put(sender.conf)
+
+    def put(self, conf: Settings, **_: object) -> None:
+        os.environ.update(self._servers.variables())  # dotenv may have replaced them.
+        self._note_other_prefixes(conf)
+        namespace = getattr(conf, 'prefix', None)  # In Django: 'CELERY_'
+        merged = {key: {**(conf.get(key) or {}), **value} for key, value in self.merged.items()}
+        for key, value in {**merged, **self.replaced}.items():
+            conf[key] = value
+            if namespace:
+                conf[namespace + key.upper()] = value  # Celery up to 5.6 needs both.
+
+    def overruled_in(self, conf: Settings) -> list[str]:
+        """The settings that the application has changed again."""
+        replaced = [key for key, value in self.replaced.items() if key not in self.merged and conf.get(key) != value]
+        return replaced + [
+            key
+            for key, entries in self.merged.items()
+            if any((conf.get(key) or {}).get(name) != value for name, value in entries.items())
+        ]
+
+    def _note_other_prefixes(self, conf: Settings) -> None:
+        """Clients that use the app's own prefix would wait for ever."""
+        for key, secret_key in PREFIX_KEYS.items():
+            theirs = (conf.get(key) or {}).get('global_keyprefix') or ''
+            ours = self.merged[key].get('global_keyprefix')
+            if ours is not None and theirs not in ('', ours):
+                log(
+                    f'{key} has the global_keyprefix {theirs!r}, the connection {ours!r}, which counts: '
+                    f'if clients use that of the app, write it as {secret_key} into the connection Secret'
+                )
+                self.other_prefixes.add(f'{theirs} ({secret_key})')
+
+
+def _broker_options(pod: Pod, servers: Servers, books_name: str) -> dict[str, Any]:
+    if servers.is_rabbitmq:
+        # Otherwise the next task of a chain is lost with a connection that breaks, without an error.
+        return {'confirm_publish': True}
+    options: dict[str, Any] = {'visibility_timeout': TEN_YEARS_SECONDS, 'global_keyprefix': servers.books_prefix}
+    options.update({f'{key}_key': f'{key}:{books_name}' for key in ('unacked', 'unacked_index', 'unacked_mutex')})
+    if pod.secret('prioritySeparator'):
+        options['sep'] = pod.secret('prioritySeparator')
+    if pod.secret('prioritySteps'):
+        options['priority_steps'] = [int(step) for step in pod.secret('prioritySteps').strip(' []\n').split(',')]
+    if servers.broker_sentinels:
+        options.update(servers.broker_sentinels, socket_timeout=SENTINEL_TIMEOUT_SECONDS)
+        # Through Sentinels, Celery up to 5.3 would listen for remote control where nobody speaks.
+        options['fanout_prefix'] = '/{}.'.format(servers.broker_url.rsplit('/')[-1])
+    return options
+
+
+def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
+    settings = {
+        'task_acks_late': pod.acks_late,
+        'broker_connection_retry_on_startup': True,
+        'broker_connection_max_retries': None,
+        # A task that ends while Redis restarts keeps its result, and sends the next one of its chain.
+        'result_backend_always_retry': True,
+        'task_publish_retry_policy': {'max_retries': 30, 'interval_start': 0, 'interval_step': 0.2, 'interval_max': 2},
+        **pod.options.get('set', {}),
+        # Tasks go on without the connection. Celery would cancel them, and nobody would run them again.
+        'worker_cancel_long_running_tasks_on_connection_loss': False,
+    }
+    # A worker of the pool solo is silent while it runs a task.
+    if servers.is_rabbitmq and pod.pool_type != 'solo':
+        settings['broker_heartbeat'] = 30
+    return settings
+
+
+def _for_servers(pod: Pod, servers: Servers) -> dict[str, Any]:
+    settings: dict[str, Any] = {}
+    if servers.broker_url.lower().startswith('amqps'):
+        settings['broker_use_ssl'] = {
+            'cert_reqs': ssl.CERT_REQUIRED,
+            'server_hostname': None,
+            'ca_certs': pod.ca_file(),
+        }
+    if servers.broker_sentinels and servers.sentinel_tls:
+        settings['broker_use_ssl'] = servers.trust
+    if servers.results_sentinels:
+        settings['redis_socket_timeout'] = SENTINEL_TIMEOUT_SECONDS
+        if servers.sentinel_tls:
+            settings['redis_backend_use_ssl'] = servers.trust
+        username = places_in(servers.results_url)[0].username
+        if username:
+            settings['redis_username'] = unquote(username)  # Celery 5.2 does not take it from the URL.
+    return settings

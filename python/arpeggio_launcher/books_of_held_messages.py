@@ -1,0 +1,96 @@
+"""The books: the keys in Redis in which one start of a container notes the messages that it holds.
+
+The name of the books is in a list before the worker takes its first message. So the operator can return exactly what a
+vanished pod had (`io/brokers/redis/celery-books.ts`). With Redis as broker, kombu itself writes the entries, because
+`app_settings.py` gives it these keys. With RabbitMQ, `on_rabbitmq/held_messages.py` writes them.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import time
+
+import celery
+import kombu
+from redis import Redis
+from redis.client import Pipeline
+
+from . import shared_with_operator as shared
+from .pod import Pod
+from .pod_status import log
+from .servers import REDIS_ERRORS, Servers
+
+
+class Books:
+    def __init__(self, client: Redis, prefix: str, pod: Pod, start: int, about: str) -> None:
+        self.client = client
+        self.prefix = prefix
+        self.incarnation = f'{pod.uid}.{start}'
+        self.name = ':'.join([pod.cluster, pod.namespace, pod.worker_pool, self.incarnation])
+        # A hash of the messages by their tags, and a sorted set of the tags by the time at which each task began.
+        self.messages_key = prefix + shared.BOOK_MESSAGES_KEY + self.name
+        self.index_key = prefix + shared.BOOK_INDEX_KEY + self.name
+        self.lease_key = prefix + shared.LEASE_KEY + self.incarnation
+        # Tags of ended tasks whose entries could not be removed. The next report removes them.
+        self.to_remove: set[str] = set()
+        self._counter = (prefix + shared.STARTS_KEY + pod.uid, start)
+        self._about = about
+
+    def add(self, pipe: Pipeline, tag: str, entry: str | bytes) -> None:
+        pipe.hset(self.messages_key, tag, entry).zadd(self.index_key, {tag: time.time()})
+
+    def remove(self, pipe: Pipeline, tag: str) -> None:
+        pipe.hdel(self.messages_key, tag).zrem(self.index_key, tag)
+
+    def entry_of(self, tag: str) -> bytes:
+        """The JSON `[message, exchange, routing key]`, or no bytes."""
+        return bytes(self.client.hget(self.messages_key, tag) or b'')
+
+    def note_begun(self, tag: str) -> None:
+        self.client.zadd(self.index_key, {tag: time.time()}, xx=True)
+
+    def note_waiting(self, tag: str) -> None:
+        """A time in the far future says that the task has not begun, so it is no suspect of what happens now."""
+        self.client.zadd(self.index_key, {tag: time.time() + 1e9}, xx=True)
+
+    def enlist(self, pipe: Pipeline) -> None:
+        """Each report makes the books known again, because Redis may have lost its data."""
+        pipe.hsetnx(self.prefix + shared.BOOKS_KEY, self.name, self._about)
+        pipe.setnx(*self._counter)
+
+    def close(self) -> None:
+        """Ends the lease. Books that still hold messages stay for the operator."""
+        with contextlib.suppress(*REDIS_ERRORS), self.client.pipeline() as pipe:
+            for tag in list(self.to_remove):
+                self.remove(pipe, tag)
+            pipe.delete(self.lease_key).hlen(self.messages_key)
+            if pipe.execute()[-1] == 0:
+                self.client.hdel(self.prefix + shared.BOOKS_KEY, self.name)
+                self.client.delete(self.index_key)
+
+
+def open_books(pod: Pod, servers: Servers) -> Books:
+    """Gives this start of the container a number and books. Waits for Redis as long as that takes."""
+    client, prefix = servers.connect_to_books(), servers.books_prefix
+    about = {
+        'node': pod.node_name,
+        'pool': pod.pool_type,
+        'slots': pod.slots,
+        'queues': pod.queues,
+        'celery': celery.__version__,
+        'kombu': kombu.__version__,
+        'broker': 'RabbitMQ' if servers.is_rabbitmq else 'Redis',
+    }
+    told = None
+    while True:
+        try:
+            books = Books(client, prefix, pod, client.incr(prefix + shared.STARTS_KEY + pod.uid), json.dumps(about))
+            client.hset(prefix + shared.BOOKS_KEY, books.name, json.dumps(about))
+            return books
+        except REDIS_ERRORS as error:
+            if str(error) != told:
+                told = str(error)
+                server = 'Redis of the results' if servers.is_rabbitmq else 'broker'
+                log(f'the {server} does not answer, the worker waits for it: {told}')
+            time.sleep(1)

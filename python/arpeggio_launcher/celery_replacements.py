@@ -1,0 +1,103 @@
+"""Everything of Celery, kombu and redis-py that the launcher replaces, and the inner functions that it calls.
+
+Where several wrappers stand in one line, the first is called first. If a release lacks one of these names, the worker
+does not start, and its pool names it (`CeleryUnsupported`).
+
+Three attributes of single objects are replaced as well: `run` of each task (`large_values/arguments.py`),
+`on_task_request` of the consumer (`on_rabbitmq/intake.py`), and `_queue_cycle` of a channel during one request
+(`on_redis/intake.py`). Celery's own signals are connected in `run_worker.py`.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Iterator
+
+from celery.worker import request, state
+
+from .app_import import find_app_or_refuse
+from .large_values.arguments import restore_task_names
+from .large_values.results import LargeResults, mark_reference
+from .on_rabbitmq.intake import RabbitIntake
+from .on_rabbitmq.new_servers import counts_by_queue, make_exclusive
+from .on_redis.free_slots import FreeSlots
+from .on_redis.intake import RedisIntake
+from .on_redis.lost_connection import mark_as_unbegun
+from .replacing import Replacement, change, rely_on, wrap
+from .result_store import count_member_when_back, prefix_that_celery_omits
+from .running_tasks import keep_running_jobs, keep_running_requests
+from .sentinel_failover import SentinelFailover
+from .worker_parts import WorkerParts
+
+
+def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
+    yield from _in_every_worker(parts)
+    yield from _in_the_result_store(parts)
+    if isinstance(parts.intake, RedisIntake):
+        yield from _on_redis(parts.intake)
+    if isinstance(parts.intake, RabbitIntake):
+        yield from _on_rabbitmq(parts.intake)
+    if parts.pod.pool_type == 'prefork':
+        yield wrap('celery.concurrency.asynpool:AsynPool.flush', keep_running_jobs)
+    if parts.servers.broker_sentinels or parts.servers.results_sentinels:
+        yield wrap('redis.sentinel:SentinelManagedConnection.connect_to', SentinelFailover().leave_old_master)
+
+
+def _in_every_worker(parts: WorkerParts) -> Iterator[Replacement]:
+    yield wrap('celery.bin.celery:find_app', find_app_or_refuse)
+    # Also for tasks that are made before the settings are in force.
+    yield change('celery.app.task:Task.acks_late', lambda _: parts.pod.acks_late)
+    yield wrap('celery.worker.consumer:Consumer.create_task_handler', restore_task_names)
+    yield wrap('celery.worker.request:Request.__init__', parts.guard.note_request)
+    yield wrap('celery.worker.worker:WorkController._process_task', parts.admission.admit)
+    yield wrap('celery.worker.request:task_ready', parts.work.count_end)
+    yield change('celery.worker.request:create_request_cls.__defaults__', _with_new_task_ready)
+    for name in ('active_requests', 'reserved_requests', 'revoked', 'total_count', 'should_stop', 'should_terminate'):
+        yield rely_on(f'celery.worker.state:{name}')
+    yield rely_on('celery.worker.state:task_ready')
+    yield rely_on('celery.worker.request:Request._context')
+
+
+def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
+    yield wrap('celery.backends.redis:RedisBackend.on_chord_part_return', count_member_when_back)
+    if parts.values:
+        large = LargeResults(parts.values, parts.servers.results_prefix)
+        yield wrap('celery.backends.redis:RedisBackend.store_result', large.store_by_reference)
+        yield wrap('celery.backends.redis:RedisBackend._get_result_meta', mark_reference)
+    prefix = prefix_that_celery_omits(parts.servers)
+    if prefix:
+        for name in ('task_keyprefix', 'group_keyprefix', 'chord_keyprefix'):
+            yield change(f'celery.backends.redis:RedisBackend.{name}', lambda own: prefix + own)
+
+
+def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:
+    slots, lost = FreeSlots(intake), intake.lost_connection
+    yield wrap('kombu.transport.redis:Channel._brpop_start', intake.ask_unless_closed, intake.ask_open_queues)
+    yield wrap('kombu.transport.redis:Transport._deliver', intake.deliver_or_put_back)
+    yield wrap('kombu.transport.redis:Transport.drain_events', slots.drain_briefly)
+    yield wrap('kombu.transport.redis:MultiChannelPoller.on_readable', slots.read_and_look)
+    yield wrap('kombu.transport.redis:QoS.append', lost.book_or_keep)
+    yield wrap('kombu.transport.redis:QoS.ack', lost.remove_now_or_later)
+    yield wrap('kombu.transport.redis:QoS.restore_unacked', lost.restore_only_unbegun)
+    yield wrap('kombu.transport.redis:Channel._do_restore_message', mark_as_unbegun)
+    yield wrap('celery.worker.request:Request.acknowledge', lost.note_ending)
+    for name in ('_q_for_pri', '_get_message_priority', '_in_poll', 'conn_or_acquire'):
+        yield rely_on(f'kombu.transport.redis:Channel.{name}')
+    yield rely_on('kombu.transport.redis:QoS._delivered')
+    yield rely_on('kombu.transport.redis:QoS.restore_by_tag')
+
+
+def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:
+    yield wrap('celery.worker.consumer.tasks:Tasks.start', intake.start_listening)
+    yield wrap('celery.worker.consumer:Consumer.on_close', keep_running_requests, intake.settle_broken_connection)
+    yield wrap('kombu.transport.pyamqp:Message.ack', intake.held.acknowledge)
+    yield wrap('kombu.transport.pyamqp:Message.reject', intake.held.reject)
+    yield wrap('kombu.transport.pyamqp:Transport.qos_semantics_matches_spec', counts_by_queue)
+    yield wrap('kombu.pidbox:Mailbox.get_queue', make_exclusive)
+    yield wrap('kombu.pidbox:Mailbox.get_reply_queue', make_exclusive)
+    yield rely_on('kombu:Consumer._basic_consume')
+    yield rely_on('celery.worker.state:task_reserved')
+
+
+def _with_new_task_ready(defaults: tuple[Any, ...]) -> tuple[Any, ...]:
+    """The function that makes the requests of each task holds the original among its defaults."""
+    return tuple(request.task_ready if each is state.task_ready else each for each in defaults)

@@ -1,0 +1,81 @@
+"""Ends a worker whose main process hangs altogether: it is stopped, or a C function keeps Python's lock.
+
+No thread of the worker could notice that, so a small process beside it does. It needs no server, only two bytes that it
+shares with the worker. It never ends a worker that has a task: with the pool prefork, the task may go on while the main
+process hangs. It starts before Celery is imported, so it is small and knows nothing of gevent.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import mmap
+import os
+import signal
+import time
+from typing import Any, Callable, Iterator
+
+from .pod_status import tell_end
+
+LOOKS = 12
+PR_SET_PDEATHSIG = 1
+# The shared bytes. The first changes every second while the worker is online and runs Python.
+PULSE, HAS_TASK = 0, 1
+
+
+class HangGuard:
+    def __init__(self, hanging_seconds: float) -> None:
+        self._look_seconds = hanging_seconds / LOOKS
+        self._shared = mmap.mmap(-1, 2)
+        self._requests_made = 0
+
+    def start_process(self) -> None:
+        worker = os.getpid()
+        if os.fork():
+            return
+        try:
+            ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+            self._watch(worker)
+        finally:
+            os._exit(0)
+
+    def arm(self) -> None:
+        """From now on the worker has to show that it lives. Until it is online, it may take any time."""
+        self._shared[PULSE] = 1
+
+    def pulse_for_ever(self, has_task: Callable[[], bool]) -> None:
+        """Runs in a thread of the worker."""
+        before = self._requests_made
+        while True:
+            # Celery counts a request a moment after it was made.
+            self._shared[HAS_TASK] = 1 if has_task() or self._requests_made != before else 0
+            before = self._requests_made
+            self._shared[PULSE] = self._shared[PULSE] % 255 + 1
+            time.sleep(1)
+
+    def note_request(self, make_request: Callable[..., None], *args: Any, **kwargs: Any) -> None:
+        self._requests_made += 1
+        self._shared[HAS_TASK] = 1
+        make_request(*args, **kwargs)
+
+    def _watch(self, worker: int) -> None:
+        seen, looks = 0, 0
+        while os.getppid() == worker:
+            time.sleep(self._look_seconds)
+            # Looks count, not time: whoever stops the whole container stops this process, too.
+            looks = looks + 1 if self._shared[PULSE] == seen else 0
+            seen = self._shared[PULSE]
+            if seen and looks >= LOOKS and not self._shared[HAS_TASK]:
+                tell_end('WorkerStalled', 'the main process of this worker hangs, and has no task: it starts again')
+                for child in set(_children_of(worker)) - {os.getpid()}:
+                    os.kill(child, signal.SIGKILL)
+                os.kill(worker, signal.SIGKILL)
+
+
+def _children_of(parent: int) -> Iterator[int]:
+    for name in filter(str.isdigit, os.listdir('/proc')):
+        try:
+            with open(f'/proc/{name}/stat', 'rb') as file:
+                if int(file.read().rsplit(b') ', 1)[1].split()[1]) == parent:
+                    yield int(name)
+        except OSError:
+            pass  # The process has ended.

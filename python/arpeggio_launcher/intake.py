@@ -1,0 +1,57 @@
+"""How messages reach the worker. Each broker has its own way; the rest of the launcher asks only this."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+
+from celery.worker import state
+from celery.worker.consumer import Consumer
+from celery.worker.request import Request
+
+from .orders import Orders
+from .pod import Pod
+from .suspects.isolation import Isolation
+
+
+class Intake(ABC):
+    def __init__(self, pod: Pod, orders: Orders, isolation: Isolation) -> None:
+        self._pod = pod
+        self._orders = orders
+        self._isolation = isolation
+
+    def is_closed(self) -> bool:
+        """Whether the worker must not ask for messages now. Some pools would do so while they shut down."""
+        is_full = self._pod.prefetch == 1 and len(state.reserved_requests) >= self._pod.slots
+        return self._orders.must_rest() or self._isolation.needs_room() or is_full or is_shutting_down()
+
+    @abstractmethod
+    def may_still_receive(self) -> bool:
+        """Whether a message may be on its way. Until none is, the pod does not count as resting."""
+
+    @abstractmethod
+    def tag_of(self, request: Request) -> str:
+        """The name of the request's message in the books."""
+
+    @abstractmethod
+    def queue_of(self, request: Request) -> str:
+        """The queue from which the request's message came."""
+
+    @abstractmethod
+    def is_handed_over(self, request: Request) -> bool:
+        """Whether a reserved request has left the intake for Celery's pool."""
+
+    @abstractmethod
+    def work_waits(self, consumer: Consumer) -> bool:
+        """Whether messages wait that this worker should have taken."""
+
+    @abstractmethod
+    def return_left_behind(self) -> None:
+        """Returns the messages that could not go back to their queues when the connection broke."""
+
+
+def is_shutting_down() -> bool:
+    return state.should_stop is not None or state.should_terminate is not None
+
+
+def routing_key_of(request: Request, pod: Pod) -> str:
+    return (request.delivery_info or {}).get('routing_key') or ','.join(pod.queues)

@@ -1,0 +1,81 @@
+"""Large values in a store that speaks S3's protocol. The image needs no client for it."""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+import http.client
+import re
+import ssl
+import time
+from urllib.parse import SplitResult, parse_qsl, urlsplit
+
+from .. import shared_with_operator as shared
+from ..pod import Pod
+from .store import StoreRefused, ValueStore
+
+TIMEOUT_SECONDS = 30
+
+
+class ObjectStore(ValueStore):
+    def __init__(self, address: SplitResult, pod: Pod) -> None:
+        super().__init__(address)
+        self._pod = pod
+        options = dict(parse_qsl(address.query))
+        self._region = options.get('region') or 'us-east-1'
+        self._server = urlsplit(options.get('endpoint') or f'https://s3.{self._region}.amazonaws.com')
+
+    def get(self, name: str) -> bytes:
+        return self._request('GET', name, b'')
+
+    def put(self, name: str, content: bytes) -> None:
+        self._request('PUT', name, content)
+
+    def _request(self, method: str, name: str, body: bytes) -> bytes:
+        path = f'/{self._root}/{name}'
+        headers = self._signed_headers(method, path, hashlib.sha256(body).hexdigest())
+        connection = self._connect()
+        try:
+            connection.request(method, path, body or None, headers)
+            answer = connection.getresponse()
+            content = answer.read()
+        finally:
+            connection.close()
+        if answer.status != 200:
+            raise failure_of(self._server.netloc, answer.status, content)
+        return content
+
+    def _connect(self) -> http.client.HTTPConnection:
+        host, port = self._server.hostname or '', self._server.port
+        if self._server.scheme != 'https':
+            return http.client.HTTPConnection(host, port, timeout=TIMEOUT_SECONDS)
+        context, ca_file = ssl.create_default_context(), self._pod.ca_file()
+        if ca_file:
+            context.load_verify_locations(ca_file)
+        return http.client.HTTPSConnection(host, port, timeout=TIMEOUT_SECONDS, context=context)
+
+    def _signed_headers(self, method: str, path: str, digest: str) -> dict[str, str]:
+        """Version 4 of AWS's signatures."""
+        moment = time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())
+        headers = {'host': self._server.netloc, 'x-amz-content-sha256': digest, 'x-amz-date': moment}
+        names = ';'.join(headers)
+        lines = [method, path, '', *(f'{name}:{value}' for name, value in headers.items()), '', names, digest]
+        scope = f'{moment[:8]}/{self._region}/s3/aws4_request'
+        text = '\n'.join(['AWS4-HMAC-SHA256', moment, scope, hashlib.sha256('\n'.join(lines).encode()).hexdigest()])
+        signature = ('AWS4' + self._pod.secret('valuesSecretKey').strip()).encode()
+        for part in [*scope.split('/'), text]:
+            signature = hmac.new(signature, part.encode(), 'sha256').digest()
+        account = self._pod.secret('valuesAccessKey').strip()
+        proof = f'Credential={account}/{scope}, SignedHeaders={names}, Signature={signature.hex()}'
+        return {**headers, 'authorization': f'AWS4-HMAC-SHA256 {proof}'}
+
+
+def failure_of(server: str, status: int, content: bytes) -> Exception:
+    found = re.search(rb'<Code>(\w{1,64})</Code>', content)
+    code = found[1].decode() if found else f'the status {status}'
+    if code == 'NoSuchKey':
+        return StoreRefused(f'it {shared.GONE_VALUE}')
+    is_refusal = 400 <= status < 500 and status not in (408, 429)
+    way_out = shared.STORE_WAYS_OUT.get(code) or shared.OTHER_WAYS_OUT['ofRequest' if is_refusal else 'ofStore']
+    message = f'the value store at {server} answers {code}: {way_out}'
+    return StoreRefused(message) if is_refusal else OSError(message)

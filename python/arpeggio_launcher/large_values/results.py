@@ -1,0 +1,89 @@
+"""Puts a large result into the value store, and a reference to it into Redis."""
+
+from __future__ import annotations
+
+import hashlib
+from typing import Any, Callable, Dict
+
+from celery.app.task import Context
+from celery.backends.redis import RedisBackend
+from kombu.exceptions import EncodeError
+from kombu.utils.json import dumps
+
+from .. import shared_with_operator as shared
+from .store import STORE_ERRORS, StoreRefused, ValueStore, is_run, run_of, with_retries
+
+PAUSES_SECONDS = (0.25, 1, 4, 15, 40, 60, 60, 60, 60)
+
+
+class ValueNotStored(EncodeError):
+    """After errors of this family, Celery stores the task as failed."""
+
+    __module__ = 'arpeggio'
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return EncodeError, self.args
+
+
+class Reference(Dict[str, object]):
+    """Stands for a large result."""
+
+
+class LargeResults:
+    def __init__(self, store: ValueStore, results_prefix: str) -> None:
+        self._store = store
+        self._runs_key = results_prefix + shared.VALUE_RUNS_KEY
+
+    def store_by_reference(
+        self,
+        store_result: Callable[..., Any],
+        backend: RedisBackend,
+        task_id: str,
+        result: object,
+        state: str,
+        traceback: str | None = None,
+        request: Context | None = None,
+        **kwargs: Any,
+    ) -> Any:
+        above = request.get(shared.VALUES_ABOVE_HEADER) if request and state == 'SUCCESS' else None
+        if above and backend.serializer == 'json':
+            result = self._refer_to(backend, backend.encode_result(result, state), above, run_of(request))
+        return store_result(backend, task_id, result, state, traceback=traceback, request=request, **kwargs)
+
+    def _refer_to(self, backend: RedisBackend, result: object, above_bytes: int, run: str) -> object:
+        try:
+            content = dumps(result).encode()
+        except Exception:
+            return result  # Celery says what is wrong with it.
+        if len(content) <= above_bytes:
+            return result
+        try:
+            name = self._put(backend, content, run)
+        except STORE_ERRORS as error:
+            raise ValueNotStored(f'the result cannot be stored: {error}') from None
+        return Reference({shared.VALUE_URL_KEY: self._store.url_of(name), 'bytes': len(content)})
+
+    def _put(self, backend: RedisBackend, content: bytes, run: str) -> str:
+        if len(content) > shared.MOST_VALUE_BYTES:
+            size = f'it has {len(content)} bytes, and a task can return {shared.MOST_VALUE_BYTES}'
+            raise StoreRefused(f'{size}; store it yourself, and return its address')
+        if not is_run(run):
+            raise StoreRefused('its message does not name the run of the task')
+        name = f'{run}/{hashlib.sha256(content).hexdigest()}'
+
+        def put() -> None:
+            backend.client.sadd(self._runs_key, run)  # So the operator finds the value, and deletes it in the end.
+            self._store.put(name, content)
+            backend.client.sadd(self._runs_key, run)  # The operator may have looked for it too early.
+
+        with_retries(PAUSES_SECONDS, put)
+        return name
+
+
+def mark_reference(
+    get_meta: Callable[..., Any], backend: RedisBackend, result: object, *args: Any, **kwargs: Any
+) -> Any:
+    meta = get_meta(backend, result, *args, **kwargs)
+    if isinstance(result, Reference):
+        meta['arpeggio_value'] = 'reference'
+    return meta

@@ -1,0 +1,66 @@
+"""The place of large values, whether it is an object store or a volume."""
+
+from __future__ import annotations
+
+import re
+import time
+from abc import ABC, abstractmethod
+from http.client import HTTPException
+from typing import Callable, Sequence, TypeVar
+from urllib.parse import SplitResult
+
+from celery.app.task import Context
+
+from ..pod_status import log
+from ..servers import REDIS_ERRORS
+from ..shared_with_operator import KEY_HEADER
+
+MOST_REFUSALS = 3
+T = TypeVar('T')
+
+
+class StoreRefused(Exception):
+    """The store works, and says no. Waiting will hardly help."""
+
+
+STORE_ERRORS = (HTTPException, StoreRefused, *REDIS_ERRORS)
+
+
+class ValueStore(ABC):
+    """The name of a value is `<run>/<SHA-256 of its content>`."""
+
+    def __init__(self, address: SplitResult) -> None:
+        self._address = address
+        self._root = '/'.join(filter(None, [address.netloc, address.path.strip('/')]))
+
+    def url_of(self, name: str) -> str:
+        return f'{self._address.scheme}://{self._root}/{name}'
+
+    @abstractmethod
+    def get(self, name: str) -> bytes: ...
+
+    @abstractmethod
+    def put(self, name: str, content: bytes) -> None: ...
+
+
+def with_retries(pauses_seconds: Sequence[float], call: Callable[[], T]) -> T:
+    refusals = 0
+    for pause in pauses_seconds:
+        try:
+            return call()
+        except STORE_ERRORS as error:
+            refusals += isinstance(error, StoreRefused)
+            if refusals == MOST_REFUSALS:
+                raise
+            log(f'the value store did not do its part, trying again: {error}')
+        time.sleep(pause)
+    return call()
+
+
+def run_of(request: Context) -> str:
+    return str(request.get(KEY_HEADER) or '').split('/')[0]
+
+
+def is_run(name: str) -> bool:
+    """Any client can write messages, and the name of a run must be no path."""
+    return re.fullmatch('[A-Za-z0-9-]{1,64}', name) is not None

@@ -1,0 +1,100 @@
+"""Large values as files of a volume, as Arpeggio's own workers store them (`io/values/volume/`)."""
+
+from __future__ import annotations
+
+import errno
+import os
+import shutil
+import time
+import uuid
+from urllib.parse import SplitResult
+
+from celery import Celery
+from celery.backends.redis import RedisBackend
+
+from .. import shared_with_operator as shared
+from ..pod_status import log
+from .store import StoreRefused, ValueStore, is_run
+
+SWEEP_SECONDS = 15
+
+
+class Volume(ValueStore):
+    def __init__(self, address: SplitResult, mount_path: str) -> None:
+        super().__init__(address)
+        self._mount_path = mount_path
+
+    def get(self, name: str) -> bytes:
+        try:
+            os.stat(self._mount_path)
+            if not os.path.exists(self._path_of(name)):
+                raise StoreRefused(f'it {shared.GONE_VALUE}')
+            with open(self._path_of(name), 'rb') as file:
+                return file.read()
+        except OSError as error:
+            raise self._failure_of(error) from None
+
+    def put(self, name: str, content: bytes) -> None:
+        try:
+            os.stat(self._mount_path)
+            self._make_folder(name.split('/')[0])
+            _write_whole(self._path_of(name), content)
+        except OSError as error:
+            raise self._failure_of(error) from None
+
+    def delete_run(self, run: str) -> None:
+        os.stat(self._mount_path)
+        folder = self._path_of(run)
+        shutil.rmtree(folder, ignore_errors=True)  # Another worker may delete the same.
+        if os.path.exists(folder):
+            os.rmdir(folder)  # Its error says why the folder is still there.
+
+    def sweep_for_ever(self, app: Celery, results_prefix: str) -> None:
+        """Deletes the values that the operator has left to workers, because it does not mount their volumes."""
+        left = results_prefix + shared.LEFT_VALUES_KEY
+        while isinstance(app.backend, RedisBackend):
+            try:
+                for entry in iter(lambda: app.backend.client.srandmember(left), None):
+                    run = entry.decode().split(' ')[0]
+                    if is_run(run):
+                        self.delete_run(run)
+                    app.backend.client.srem(left, entry)
+            except Exception as error:
+                log(f'large values that nobody needs could not be deleted, trying again: {error}')
+            time.sleep(SWEEP_SECONDS)
+
+    def _path_of(self, name: str) -> str:
+        return os.path.join(self._mount_path, self._address.path.strip('/'), name)
+
+    def _make_folder(self, run: str) -> None:
+        """Each pool may have a user of its own, and all of them store and delete values."""
+        path = self._mount_path
+        for part in [*self._address.path.split('/'), run]:
+            path = os.path.join(path, part)
+            if not os.path.isdir(path):
+                try:
+                    os.mkdir(path)
+                    os.chmod(path, 0o777)
+                except OSError:  # Another worker was faster, or a share of SMB refuses to change rights.
+                    if not os.path.isdir(path):
+                        raise
+
+    def _failure_of(self, error: OSError) -> Exception:
+        trouble = shared.VOLUME_TROUBLES.get(errno.errorcode.get(error.errno or 0, ''), {'says': 'does not work'})
+        message = f'the volume of the PersistentVolumeClaim {self._address.netloc} {trouble["says"]} ({error})'
+        return StoreRefused(message) if trouble.get('isRefusal') else OSError(message)
+
+
+def _write_whole(path: str, content: bytes) -> None:
+    """A value gets its name only when it is whole."""
+    unfinished = f'{path}.{uuid.uuid4()}'
+    try:
+        with open(unfinished, 'xb') as file:
+            file.write(content)
+            file.flush()
+            os.fsync(file.fileno())
+        os.rename(unfinished, path)
+    except OSError:
+        if os.path.exists(unfinished):
+            os.remove(unfinished)
+        raise

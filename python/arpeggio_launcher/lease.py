@@ -1,0 +1,88 @@
+"""The report by which the operator knows that this worker lives and what it does. The answer brings the orders."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import time
+from dataclasses import dataclass, field
+
+from celery.worker import state
+
+from . import shared_with_operator as shared
+from .books_of_held_messages import Books
+from .intake import Intake, routing_key_of
+from .orders import Orders
+from .pod import Pod
+from .pod_status import log
+from .servers import REDIS_ERRORS
+from .suspects.isolation import Isolation
+from .work_done import WorkDone
+
+RENEW_SECONDS = 2
+
+
+@dataclass(eq=False)
+class Lease:
+    pod: Pod
+    books: Books
+    orders: Orders
+    intake: Intake
+    isolation: Isolation
+    work: WorkDone
+    # See `unsafe_settings.py`.
+    concerns: dict[str, list[str]] = field(default_factory=dict)
+
+    def renew(self, **_: object) -> None:
+        report = self._report()
+        with contextlib.suppress(*REDIS_ERRORS):
+            self._exchange(report)
+            self.intake.return_left_behind()
+        with contextlib.suppress(*REDIS_ERRORS):
+            self.isolation.acquit_ended()
+
+    def renew_for_ever(self) -> None:
+        while True:
+            try:
+                self.renew()
+            except RuntimeError:
+                pass  # The worker changed a set while it was read here.
+            except Exception as error:  # Without its lease, a worker that lives looks dead.
+                log(f'the worker could not report what it does: {error!r}')
+            time.sleep(RENEW_SECONDS)
+
+    def _report(self) -> str:
+        is_resting = self.orders.must_rest() and not self.intake.may_still_receive()
+        # The books do not hold messages that were acknowledged before their tasks began.
+        early = [routing_key_of(each, self.pod) for each in list(state.active_requests) if each.acknowledged]
+        report = {
+            'pool': self.pod.worker_pool,
+            'slots': self.pod.slots,
+            'busy': len(early),
+            'queues': self.pod.queues,
+            'canRest': True,
+            'isResting': is_resting,
+            'early': early,
+            'concerns': self.concerns,
+        }
+        return json.dumps({**report, **self.work.totals()})
+
+    def _exchange(self, report: str) -> None:
+        books, prefix = self.books, self.books.prefix
+        begun = {queue: count for queue, count in list(self.work.begun.items()) if count}
+        ended = list(books.to_remove)
+        with books.client.pipeline() as pipe:
+            pipe.pttl(prefix + shared.REST_KEY + self.pod.uid)
+            pipe.exists(prefix + shared.WITHDRAWN_KEY)
+            pipe.hgetall(prefix + shared.QUEUE_RULES_KEY)
+            pipe.set(books.lease_key, report, px=shared.LEASE_MS)
+            pipe.zadd(books.index_key, {shared.REPORTED_MEMBER: time.time()})
+            books.enlist(pipe)
+            for queue, count in begun.items():
+                pipe.hincrby(prefix + shared.TAKEN_KEY, queue, count)
+            for tag in ended:
+                books.remove(pipe, tag)
+            rest_ms, has_withdrawn, queue_rules, *_ = pipe.execute()
+        self.work.begun.subtract(begun)
+        books.to_remove.difference_update(ended)
+        self.orders.update(rest_ms, bool(has_withdrawn), queue_rules)

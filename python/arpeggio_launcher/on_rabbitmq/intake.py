@@ -1,0 +1,220 @@
+"""Lets RabbitMQ send only what this worker has a free slot for.
+
+The prefetch count cannot say that: it may count for each queue, and it does not know of tasks that go on after a lost
+connection. So a worker without a free slot stops listening if that lasts, and gives back what it has too much.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from typing import Any, Callable, NamedTuple
+from weakref import WeakSet
+
+from celery.worker import state
+from celery.worker.consumer import Consumer
+from celery.worker.consumer.tasks import Tasks
+from celery.worker.request import Request
+
+from ..books_of_held_messages import Books
+from ..intake import Intake, is_shutting_down, routing_key_of
+from ..orders import Orders
+from ..pod import Pod
+from ..pod_status import log
+from ..queue_limits import QueueLimits
+from ..running_tasks import snapshot_of
+from ..servers import REDIS_ERRORS
+from ..suspects.isolation import Isolation
+from .held_messages import HeldMessages, Verdict, entry_of, tag_of
+from .subscriptions import Subscriptions
+
+# New servers drop a message of a quorum queue after twenty returns.
+MOST_RETURNS = 10
+SURPLUS_SECONDS = 1
+TEND_SECONDS = 0.5
+
+
+class Waiting(NamedTuple):
+    request: Request
+    since: float
+
+
+class RabbitIntake(Intake):
+    # Celery's consumer, and what it would do with a request. Both are known once the worker has connected.
+    _consumer: Consumer = None
+    _hand_over: Callable[[Request], None]
+
+    def __init__(self, pod: Pod, books: Books, orders: Orders, isolation: Isolation) -> None:
+        super().__init__(pod, orders, isolation)
+        self.held = HeldMessages(books, pod.options.get('doneSeconds') or 10)
+        self._limits = QueueLimits(books, orders)
+        self._subscriptions = Subscriptions(None, self._limits)
+        # With a higher prefetch tasks may wait here. Nobody else sees them, and after a minute they count as lost.
+        self._give_back_seconds = SURPLUS_SECONDS if pod.prefetch == 1 else pod.options.get('hoardSeconds') or 30
+        # RabbitMQ closes the connection of a worker that holds a message for long, by default for half an hour.
+        self._release_seconds = pod.options.get('holdSeconds') or 600
+        # Requests without a free slot, and those that must not run yet.
+        self._surplus: list[Waiting] = []
+        self._blocked: list[Waiting] = []
+        self._handed_over: WeakSet[Request] = WeakSet()
+        self._released: WeakSet[Request] = WeakSet()
+        # Requests that Celery would have forgotten although its pool will run them.
+        self._remembered: WeakSet[Request] = WeakSet()
+
+    def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
+        if self._consumer is not consumer:
+            self._consumer, self._hand_over = consumer, consumer.on_task_request
+            consumer.on_task_request = self._take
+        self._surplus, self._blocked = [], []
+        self._subscriptions = Subscriptions(None, self._limits)
+        start(step, consumer)
+        self._subscriptions.consumer = consumer.task_consumer
+        consumer.timer.call_after(TEND_SECONDS, self._tend, (self._subscriptions,))
+
+    def settle_broken_connection(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
+        self.held.doubt_acknowledgements()
+        in_work = self._in_work()
+        closed = on_close(consumer)
+        for request in in_work:
+            if request in state.reserved_requests:
+                continue  # It runs.
+            if self._is_discarded(request):
+                self.held.remove(request.message)  # Otherwise its copy would wait for this worker for ever.
+            else:
+                self._remembered.add(request)
+                state.task_reserved(request)
+        return closed
+
+    def may_still_receive(self) -> bool:
+        return self._subscriptions.may_still_receive()
+
+    def tag_of(self, request: Request) -> str:
+        tag: str = request.message.book_tag
+        return tag
+
+    def queue_of(self, request: Request) -> str:
+        return self._subscriptions.queue_of(request.message) or routing_key_of(request, self._pod)
+
+    def is_handed_over(self, request: Request) -> bool:
+        return request in self._handed_over
+
+    def work_waits(self, consumer: Consumer) -> bool:
+        """Asks RabbitMQ only after a lost connection: until the next task it is not sure that the worker listens."""
+        if not consumer.restart_count:
+            return False
+        try:
+            with consumer.app.connection_for_read() as connection:
+                names = [
+                    queue.name for queue in consumer.task_consumer.queues if not self._limits.has_rules(queue.name)
+                ]
+                declare = connection.default_channel.queue_declare
+                return any(declare(queue=name, passive=True).message_count for name in names)
+        except Exception:
+            return False  # There is no connection now, or no such queue.
+
+    def return_left_behind(self) -> None:
+        """RabbitMQ returns them by itself."""
+
+    def _take(self, request: Request, since: float | None = None) -> None:
+        """Runs a task, or keeps it for a moment."""
+        if request.message.channel.connection is None:
+            state.task_ready(request)  # It will come again.
+        elif self._is_full() and _returns_of(request) < MOST_RETURNS:
+            # What was returned too often waits in the pool instead, where the books have it.
+            self._surplus.append(Waiting(request, since or time.monotonic()))
+        elif self._enter(request):
+            self._handed_over.add(request)
+            self._hand_over(request)
+
+    def _enter(self, request: Request) -> bool:
+        """Enters the message into the books if its task may begin. Otherwise keeps, drops or returns it."""
+        message, queue, limits = request.message, self.queue_of(request), self._limits
+        try:
+            verdict = self.held.judge(message)
+            if verdict is Verdict.HELD:
+                self._blocked.append(Waiting(request, time.monotonic()))
+            elif verdict is Verdict.DONE:
+                state.task_ready(request)
+                request.acknowledge()
+            elif limits.has_rules(queue) and not limits.may_begin(queue, tag_of(message), entry_of(message, queue)):
+                self._subscriptions.leave(queue)
+                if _returns_of(request) < MOST_RETURNS:
+                    _give_back(request)
+                else:
+                    self._blocked.append(Waiting(request, time.monotonic()))
+            else:
+                self.held.enter(message, queue)
+                return True
+        except REDIS_ERRORS as error:
+            log(f'a task waits, because the Redis of the results does not answer: {error}')
+            self._blocked.append(Waiting(request, time.monotonic()))
+        return False
+
+    def _in_work(self) -> list[Request]:
+        handed_over = [each for each in snapshot_of(state.reserved_requests) if each in self._handed_over]
+        return [each for each in handed_over if each not in self._remembered or self.held.has(each.message)]
+
+    def _is_full(self) -> bool:
+        return self._pod.acks_late and len(self._in_work()) >= self._pod.slots
+
+    def _is_discarded(self, request: Request) -> bool:
+        """With prefork, Celery takes tasks that no process has begun out of the pool. With other pools it cannot."""
+        job = request._apply_result() if request._apply_result else None
+        return self._pod.pool_type == 'prefork' and (job is None or job._job not in job._cache)
+
+    def _tend(self, subscriptions: Subscriptions) -> None:
+        """Repeats itself as long as this connection lives."""
+        tasks = subscriptions.consumer
+        if self._consumer.task_consumer is not tasks or tasks.channel.connection is None:
+            return
+        seconds = TEND_SECONDS
+        if not is_shutting_down():
+            with contextlib.suppress(*REDIS_ERRORS):
+                self._release_long_tasks()
+                self._look_at_waiting()
+                self._listen_if_free(subscriptions)
+                self._give_back_surplus()
+                if self._surplus:
+                    seconds = min(seconds, max(0.005, (time.monotonic() - self._surplus[0].since) / 10))
+        self._consumer.timer.call_after(seconds, self._tend, (subscriptions,))
+
+    def _release_long_tasks(self) -> None:
+        for request in self._in_work():
+            message = request.message
+            is_held = not request.acknowledged and request not in self._released and getattr(message, 'book_tag', None)
+            if is_held and time.monotonic() - message.entered_at >= self._release_seconds:
+                self.held.release(message)
+                self._released.add(request)
+
+    def _look_at_waiting(self) -> None:
+        waiting, self._surplus, self._blocked = self._surplus + self._blocked, [], []
+        for request, since in waiting:
+            self._take(request, since)
+
+    def _listen_if_free(self, subscriptions: Subscriptions) -> None:
+        is_full, must_rest = self._is_full(), self._orders.must_rest()
+        if subscriptions.is_stopped:
+            if not must_rest and not is_full:
+                subscriptions.listen()
+            return
+        has_old_surplus = any(time.monotonic() - since >= SURPLUS_SECONDS for _, since in self._surplus)
+        if must_rest or (is_full and (has_old_surplus or len(self._released) > 0)):
+            subscriptions.stop()
+        else:
+            subscriptions.listen()
+
+    def _give_back_surplus(self) -> None:
+        """Another worker may have a free slot."""
+        for waiting in list(self._surplus):
+            if time.monotonic() - waiting.since >= self._give_back_seconds:
+                self._surplus.remove(waiting)
+                _give_back(waiting.request)
+
+
+def _returns_of(request: Request) -> int:
+    return request.message.headers.get('x-delivery-count') or 0
+
+
+def _give_back(request: Request) -> None:
+    state.task_ready(request)
+    request.message.reject(requeue=True)

@@ -1,0 +1,1 @@
+"""What only a worker needs whose broker is Redis."""

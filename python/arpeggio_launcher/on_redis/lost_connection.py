@@ -1,0 +1,88 @@
+"""A task that runs while the connection to Redis breaks, or while the worker shuts down, runs once.
+
+Celery would put its message back into the queue although the task goes on. Here the message stays in the books, and
+leaves them when the task has ended.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Callable, NamedTuple
+
+from celery.worker import state
+from celery.worker.request import Request
+from kombu.transport.redis import Channel, QoS
+from kombu.transport.virtual import Message
+
+from ..books_of_held_messages import Books
+from ..shared_with_operator import DELIVERIES_HEADER
+from ..suspects.losses import count_in
+
+
+class LeftBehind(NamedTuple):
+    """A message that has left its queue, and may not have reached the books."""
+
+    payload: dict[str, Any]
+    delivery_info: dict[str, Any]
+
+
+class LostConnection:
+    def __init__(self, books: Books) -> None:
+        self._books = books
+        # By their tags, the messages that the worker gave up and could not put back. None: it is in the books.
+        self.left_behind: dict[str, LeftBehind | None] = {}
+        # The tags of ended tasks whose messages Celery is about to remove.
+        self._ending: set[str] = set()
+
+    def note_ending(self, acknowledge: Callable[..., None], request: Request) -> None:
+        if not request.acknowledged:
+            self._ending.add(request.message.delivery_tag)
+        acknowledge(request)
+
+    def remove_now_or_later(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
+        try:
+            ack(qos, tag)
+        except Exception:
+            self._books.to_remove.add(tag)
+        self._ending.discard(tag)
+
+    def restore_only_unbegun(self, restore: Callable[..., Any], qos: QoS, *args: Any, **kwargs: Any) -> Any:
+        self._books.to_remove.update(tag for tag in self._ending if qos._delivered.pop(tag, None))
+        self._ending.difference_update(self._books.to_remove)
+        if state.should_terminate is None:
+            for request in list(state.active_requests):
+                qos._delivered.pop(request.message.delivery_tag, None)
+        try:
+            return restore(qos, *args, **kwargs)
+        except Exception:
+            # The broker itself is away.
+            self.left_behind.update(dict.fromkeys(qos._delivered))
+            qos._delivered.clear()
+            return None
+
+    def book_or_keep(self, append: Callable[..., None], qos: QoS, message: Message, tag: str) -> None:
+        """A message that was taken from its queue and cannot be booked is nowhere else."""
+        try:
+            append(qos, message, tag)
+        except Exception:
+            self.left_behind[tag] = LeftBehind(message._raw, message.delivery_info)
+            raise
+
+    def return_left_behind(self, channel: Channel) -> None:
+        for tag, left in list(self.left_behind.items()):
+            if left is None or self._books.client.hexists(self._books.messages_key, tag):
+                channel.qos.restore_by_tag(tag)
+            else:
+                info = left.delivery_info
+                with channel.conn_or_acquire() as connection:
+                    channel._do_restore_message(left.payload, info['exchange'], info['routing_key'], connection)
+            self.left_behind.pop(tag)
+
+
+def mark_as_unbegun(
+    restore: Callable[..., Any], channel: Channel, payload: dict[str, Any], *args: Any, **kwargs: Any
+) -> Any:
+    """Says that the task was not interrupted. Celery marks a message as redelivered, whatever happened to it."""
+    headers = payload.get('headers')
+    if state.should_terminate is None and isinstance(headers, dict) and count_in(headers, DELIVERIES_HEADER) is None:
+        headers[DELIVERIES_HEADER] = [headers.get('retries') or 0, 0]
+    return restore(channel, payload, *args, **kwargs)

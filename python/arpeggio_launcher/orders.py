@@ -1,0 +1,27 @@
+"""What the operator wants of this worker, as of the last report."""
+
+from __future__ import annotations
+
+import time
+
+
+class Orders:
+    def __init__(self) -> None:
+        # By queue, its pause, limits and weight (`rulesText` in `core/traffic/traffic-rules.ts`).
+        self.queue_rules: dict[str, bytes] = {}
+        # Whether messages of cancelled tasks may still wait in a queue.
+        self.has_withdrawn = False
+        self._rests_until = 0.0
+
+    def update(self, rest_ms: int, has_withdrawn: bool, queue_rules: dict[bytes, bytes]) -> None:
+        self.queue_rules = {queue.decode(): rule for queue, rule in queue_rules.items()}
+        self.has_withdrawn = has_withdrawn
+        self._rests_until = time.monotonic() + max(0, rest_ms) / 1000
+
+    def must_rest(self) -> bool:
+        """A pod that is about to be removed takes no messages."""
+        return time.monotonic() < self._rests_until
+
+    def weight_of(self, queue: str) -> int:
+        fields = self.queue_rules.get(queue, b'').split()
+        return int(fields[3]) if len(fields) > 3 else 1

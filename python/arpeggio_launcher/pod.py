@@ -1,0 +1,36 @@
+"""What the Deployment tells a pod: its variables, and the keys of the connection Secret."""
+
+from __future__ import annotations
+
+import json
+import os
+from typing import Any, Mapping
+
+
+class Pod:
+    def __init__(self, env: Mapping[str, str]) -> None:
+        self.uid = env.get('ARPEGGIO_POD_UID') or 'none'
+        self.node_name = 'celery@' + (env.get('ARPEGGIO_POD_NAME') or self.uid)
+        self.cluster = env.get('ARPEGGIO_CLUSTER') or ''
+        self.namespace = env.get('ARPEGGIO_POD_NAMESPACE') or ''
+        self.worker_pool = env.get('ARPEGGIO_POOL') or ''
+        self.queues = (env.get('ARPEGGIO_QUEUES') or 'celery').split(',')
+        self.slots = int(env.get('ARPEGGIO_CONCURRENCY') or 1)
+        # Fields of the pool's spec. Tests add shorter times.
+        self.options: dict[str, Any] = json.loads(env.get('ARPEGGIO_CELERY') or '{}')
+        self.pool_type: str = self.options.get('pool') or 'prefork'
+        self.prefetch = int(self.options.get('prefetch') or 1)
+        self.acks_late: bool = self.options.get('acks') != 'Early'
+        self.connection_folder = env.get('ARPEGGIO_CONNECTION_DIR') or '/etc/arpeggio/connection'
+
+    def secret(self, key: str) -> str:
+        """The value of a key of the connection Secret, or '' if it has no such key."""
+        try:
+            with open(os.path.join(self.connection_folder, key), encoding='utf-8', newline='') as file:
+                return file.read()
+        except OSError:
+            return ''
+
+    def ca_file(self) -> str | None:
+        path = os.path.join(self.connection_folder, 'ca.crt')
+        return path if os.path.exists(path) else None

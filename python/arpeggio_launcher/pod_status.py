@@ -1,0 +1,39 @@
+"""What the worker tells people and the kubelet: lines of its log, that it is online, and why it ends."""
+
+import contextlib
+import sys
+from typing import NoReturn
+
+from .shared_with_operator import UNFIT_EXIT_CODE
+
+TERMINATION_LOG = '/dev/termination-log'
+# The kubelet keeps 4,096 bytes.
+MOST_CHARACTERS = 4000
+
+
+def log(line: str) -> None:
+    print(line, file=sys.stderr, flush=True)
+
+
+def mark_online() -> None:
+    """Makes the pod ready: `pod_commands/startup_probe.py` waits for this blank."""
+    _write(' ')
+
+
+def tell_end(reason: str, sentence: str) -> None:
+    """Says why the container is about to end. `kubectl describe pod` and the pool's status show it."""
+    text = reason + ': ' + ' '.join(sentence.split())
+    log(text)
+    _write(text[:MOST_CHARACTERS])
+
+
+def refuse(reason: str, sentence: str) -> NoReturn:
+    """Ends a worker that cannot run in this image. The reason becomes that of the pool's condition Ready."""
+    tell_end(reason, sentence)
+    sys.exit(UNFIT_EXIT_CODE)
+
+
+def _write(text: str) -> None:
+    # Outside a pod there is no such file.
+    with contextlib.suppress(OSError), open(TERMINATION_LOG, 'r+', encoding='utf-8', errors='replace') as file:
+        file.write(text)

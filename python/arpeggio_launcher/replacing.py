@@ -1,0 +1,63 @@
+"""How something of Celery is replaced. `celery_replacements.py` says what."""
+
+from __future__ import annotations
+
+import functools
+from importlib import import_module
+from typing import Any, Callable, NamedTuple, Sequence
+
+
+class Replacement(NamedTuple):
+    # `module:name` or `module:Class.name`
+    target: str
+    # Makes the new value from the old one. None: the launcher only calls the target.
+    make: Callable[[Any], Any] | None
+
+
+def wrap(target: str, *wrappers: Callable[..., Any]) -> Replacement:
+    """The first wrapper is called first. Each gets the next one, or the original, before the arguments of the call."""
+
+    def make(original: Callable[..., Any]) -> Callable[..., Any]:
+        call = original
+        for wrapper in reversed(wrappers):
+            call = functools.partial(wrapper, call)
+
+        # Unlike a partial, a function becomes a method of its class.
+        @functools.wraps(original)
+        def wrapped(*args: Any, **kwargs: Any) -> Any:
+            return call(*args, **kwargs)
+
+        return wrapped
+
+    return Replacement(target, make)
+
+
+def change(target: str, make: Callable[[Any], Any]) -> Replacement:
+    return Replacement(target, make)
+
+
+def rely_on(target: str) -> Replacement:
+    return Replacement(target, None)
+
+
+def missing_targets(replacements: Sequence[Replacement]) -> list[str]:
+    missing = []
+    for target, _ in replacements:
+        try:
+            getattr(*_place_of(target))
+        except (ImportError, AttributeError):
+            missing.append(target.replace(':', '.'))
+    return missing
+
+
+def replace_all(replacements: Sequence[Replacement]) -> None:
+    for target, make in replacements:
+        if make:
+            owner, name = _place_of(target)
+            setattr(owner, name, make(getattr(owner, name)))
+
+
+def _place_of(target: str) -> tuple[object, str]:
+    module, path = target.split(':')
+    *owners, name = path.split('.')
+    return functools.reduce(getattr, owners, import_module(module)), name

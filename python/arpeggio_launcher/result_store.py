@@ -1,0 +1,35 @@
+"""Mends two weaknesses of Celery's result store in Redis."""
+
+from __future__ import annotations
+
+import time
+from typing import Any, Callable
+
+import celery
+from celery.backends.redis import RedisBackend
+from redis.exceptions import NoPermissionError
+
+from .servers import REDIS_ERRORS, Servers
+
+
+def count_member_when_back(count: Callable[..., Any], backend: RedisBackend, *args: Any, **kwargs: Any) -> Any:
+    """The result of a chord's member counts, also if the result store is away when the member ends."""
+    while True:
+        try:
+            return count(backend, *args, **kwargs)
+        except backend.connection_errors:
+            time.sleep(1)
+
+
+def prefix_that_celery_omits(servers: Servers) -> str:
+    """Celery 5.2 ignores the prefix of results. Where its account may write only below it, the keys must get it."""
+    prefix = servers.results_prefix
+    if not prefix or tuple(celery.VERSION[:2]) >= (5, 3):
+        return ''
+    try:
+        servers.connect_to_results().exists('celery-task-meta-0')
+    except NoPermissionError:
+        return prefix if prefix[-1] in ':_-.' else prefix + '_'
+    except REDIS_ERRORS:
+        pass
+    return ''

@@ -1,0 +1,94 @@
+"""Prepares Celery, and hands over to its own program."""
+
+from __future__ import annotations
+
+import functools
+import os
+import sys
+import threading
+from typing import Any, Callable
+
+import celery.bin.celery as celery_program
+from celery import signals
+from celery.worker.consumer import Consumer
+from celery.worker.worker import WorkController
+
+from .books_of_held_messages import open_books
+from .celery_replacements import replacements_for
+from .devices import Devices
+from .hang_guard import HangGuard
+from .image_check import refuse_release
+from .large_values.arguments import LargeArguments
+from .large_values.volume import Volume
+from .lease import RENEW_SECONDS
+from .pod import Pod
+from .pod_status import log, mark_online
+from .replacing import missing_targets, replace_all
+from .running_tasks import has_task
+from .servers import Servers
+from .stall_watch import watch_for_stall
+from .unsafe_settings import concerns_of
+from .worker_parts import WorkerParts
+
+
+def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
+    """`words` are those of a command `celery -A app worker …`. Returns what Celery's program returns."""
+    if pod.options.get('devices'):
+        resource, count, per_task = pod.options['devices']
+        signals.worker_process_init.connect(Devices(resource, count, per_task, os.environ).take_share, weak=False)
+    servers = Servers(pod, os.environ)
+    os.environ.update(servers.variables())
+    books = open_books(pod, servers)
+    try:
+        parts = WorkerParts(pod, servers, books, guard)
+        replacements = list(replacements_for(parts))
+        missing = missing_targets(replacements)
+        if missing:
+            refuse_release(f'has no {", ".join(missing)}, which the launcher needs')
+        replace_all(replacements)
+        _connect_signals(parts)
+        sys.argv = command_of(pod, words)
+        return celery_program.main()
+    finally:
+        books.close()
+
+
+def command_of(pod: Pod, words: list[str]) -> list[str]:
+    """Our options come after the user's, so that they win, and before the settings that follow `--`."""
+    end = words.index('--') if '--' in words else len(words)
+    ours = ['-Q', ','.join(pod.queues), '-n', pod.node_name, '--prefetch-multiplier', str(pod.prefetch)]
+    return ['celery', *words[:end], *ours, '--without-gossip', *words[end:]]
+
+
+def _connect_signals(parts: WorkerParts) -> None:
+    signals.import_modules.connect(parts.settings.put_into_app, weak=False)  # before the result store is made
+    signals.celeryd_init.connect(parts.settings.put, weak=False)
+    # These two come after the application's own settings, and before the first report.
+    signals.worker_init.connect(functools.partial(_find_concerns, parts), weak=False)
+    signals.worker_init.connect(LargeArguments(parts.values).give_to_all_tasks, weak=False)
+    signals.worker_ready.connect(functools.partial(_go_online, parts), weak=False)
+    signals.heartbeat_sent.connect(parts.lease.renew, weak=False)
+
+
+def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> None:
+    try:
+        parts.lease.concerns = concerns_of(sender.app, parts.settings, parts.pod.acks_late)
+    except Exception as error:
+        log(f'the settings of the application could not be checked: {error!r}')
+
+
+def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
+    if isinstance(parts.values, Volume):
+        _start_thread(parts.values.sweep_for_ever, sender.app, parts.servers.results_prefix)
+    parts.guard.arm()
+    _start_thread(parts.guard.pulse_for_ever, has_task)
+    parts.lease.renew()
+    mark_online()
+    # Users may switch heartbeats off or make them rare. The pool solo sends none while it runs a task.
+    if parts.pod.pool_type == 'solo' or not sender.heart or sender.heart.interval > RENEW_SECONDS:
+        _start_thread(parts.lease.renew_for_ever)
+    _start_thread(watch_for_stall, parts.intake, sender, parts.pod.options.get('idleSeconds') or 30)
+
+
+def _start_thread(target: Callable[..., None], *args: object) -> None:
+    threading.Thread(target=target, args=args, daemon=True).start()

@@ -1,0 +1,95 @@
+"""The broker and the result store of the connection: their URLs as Celery needs them, and clients of our own."""
+
+from __future__ import annotations
+
+import re
+from typing import Any, Mapping
+from urllib.parse import SplitResult, quote, unquote, urlencode, urlsplit
+
+from redis import Redis, RedisError
+from redis.sentinel import Sentinel
+
+from .pod import Pod
+from .shared_with_operator import RABBITMQ_BOOKS_PREFIX
+
+# What a command raises while its Redis is away or refuses it.
+REDIS_ERRORS = (RedisError, OSError)
+TIMEOUTS = {'socket_timeout': 5, 'socket_connect_timeout': 5}
+
+
+class Servers:
+    def __init__(self, pod: Pod, env: Mapping[str, str]) -> None:
+        self._pod = pod
+        ca_file = pod.ca_file()
+        self.trust = {'ssl_cert_reqs': 'required', **({'ssl_ca_certs': ca_file} if ca_file else {})}
+        self.sentinel_tls = pod.secret('sentinelTls').strip()
+        self.broker_url = self._for_celery(env.get('CELERY_BROKER_URL') or pod.secret('broker'))
+        self.results_url = self._for_celery(env.get('CELERY_RESULT_BACKEND') or pod.secret('results'))
+        self.is_rabbitmq = self.broker_url.lower().startswith('amqp')
+        # Transport options of Celery. They are empty unless the URL names Sentinels.
+        self.broker_sentinels = self._sentinel_options(self.broker_url, 'masterName')
+        self.results_sentinels = self._sentinel_options(self.results_url, 'resultMasterName', 'masterName')
+        self.results_prefix = pod.secret('resultKeyPrefix')
+        self.books_prefix = self._prefix_on_rabbitmq() if self.is_rabbitmq else pod.secret('keyPrefix')
+
+    def variables(self) -> dict[str, str]:
+        """Celery gets the URLs from the environment alone, so that no password is in the list of processes."""
+        broker = dict.fromkeys(
+            ['CELERY_BROKER_URL', 'CELERY_BROKER_READ_URL', 'CELERY_BROKER_WRITE_URL'], self.broker_url
+        )
+        return {**broker, 'CELERY_RESULT_BACKEND': self.results_url}
+
+    def connect_to_books(self) -> Redis:
+        """The books are in the broker if that is a Redis, otherwise in the Redis of the results."""
+        return self.connect_to_results() if self.is_rabbitmq else self._connect(self.broker_url, self.broker_sentinels)
+
+    def connect_to_results(self) -> Redis:
+        return self._connect(self.results_url, self.results_sentinels)
+
+    def _for_celery(self, url: str) -> str:
+        url = url.strip()
+        if _names_sentinels(url):
+            # Celery takes account and database from any of the URLs.
+            places = places_in(url)
+            account, at, _ = places[0].netloc.rpartition('@')
+            db = places[0].path.strip('/') or '0'
+            return ';'.join(f'sentinel://{account}{at}{place.netloc.rpartition("@")[2]}/{db}' for place in places)
+        return url + '?' + urlencode(self.trust) if url.lower().startswith('rediss://') else url
+
+    def _sentinel_options(self, url: str, *name_keys: str) -> dict[str, Any]:
+        master = next(filter(None, map(self._pod.secret, name_keys)), None)
+        if master is None or not _names_sentinels(url):
+            return {}
+        account = {'username': self._pod.secret('sentinelUsername'), 'password': self._pod.secret('sentinelPassword')}
+        options: dict[str, Any] = {**TIMEOUTS, **{key: value for key, value in account.items() if value}}
+        if self.sentinel_tls == 'all':
+            options.update(self.trust, ssl=True)
+        return {'master_name': master.strip(), 'sentinel_kwargs': options}
+
+    def _connect(self, url: str, sentinels: Mapping[str, Any]) -> Redis:
+        if not _names_sentinels(url):
+            return Redis.from_url(url, **TIMEOUTS)
+        places = places_in(url)
+        return Sentinel(
+            [(place.hostname, place.port or 26379) for place in places],
+            sentinel_kwargs=sentinels['sentinel_kwargs'],
+            db=int(places[0].path.strip('/')),
+            username=unquote(places[0].username or '') or None,
+            password=unquote(places[0].password or '') or None,
+            **TIMEOUTS,
+            **({**self.trust, 'ssl': True} if self.sentinel_tls else {}),
+        ).master_for(sentinels['master_name'])
+
+    def _prefix_on_rabbitmq(self) -> str:
+        """The same as `booksPrefix` in `core/connection/amqp-broker.ts`."""
+        vhost = unquote(urlsplit(self.broker_url).path[1:]) or '/'
+        escaped = re.sub(r'[%\s*?\[\]\\^\x00-\x1f\x7f-\x9f]', lambda found: quote(found[0], safe=''), vhost)
+        return self.results_prefix + RABBITMQ_BOOKS_PREFIX.format(vhost=escaped)
+
+
+def places_in(url: str) -> list[SplitResult]:
+    return [urlsplit(each.strip()) for each in url.split(';') if each.strip()]
+
+
+def _names_sentinels(url: str) -> bool:
+    return url.lower().startswith('sentinel://')

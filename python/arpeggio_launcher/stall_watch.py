@@ -1,0 +1,40 @@
+"""Ends a worker that takes nothing although work waits. Its container then starts again.
+
+After some broken connections Celery's workers stay like that for ever. A worker that has a task is never ended.
+"""
+
+from __future__ import annotations
+
+import os
+import signal
+import time
+
+from billiard import active_children
+from celery.worker import state
+from celery.worker.consumer import Consumer
+
+from .intake import Intake
+from .pod_status import tell_end
+from .servers import REDIS_ERRORS
+
+LOOK_SECONDS = 5
+
+
+def watch_for_stall(intake: Intake, consumer: Consumer, most_idle_seconds: float) -> None:
+    """Runs in a thread of the worker."""
+    taken, since = -1, None
+    while True:
+        time.sleep(LOOK_SECONDS)
+        try:
+            before, taken = taken, sum(state.total_count.values())
+            is_idle = taken == before and not intake.is_closed() and not state.reserved_requests
+            is_stalled = is_idle and intake.work_waits(consumer)
+        except (*REDIS_ERRORS, RuntimeError):  # The last: a set changed while it was read here.
+            is_stalled = False
+        since = (since or time.monotonic()) if is_stalled else None
+        if since and time.monotonic() - since >= most_idle_seconds:
+            idle = f'this worker has taken none for {int(most_idle_seconds)} s'
+            tell_end('WorkerStalled', f'messages wait, and {idle}: it starts again')
+            for child in active_children():
+                os.kill(child.pid, signal.SIGKILL)
+            os._exit(75)

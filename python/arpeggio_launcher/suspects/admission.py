@@ -1,0 +1,118 @@
+"""The last look at a task before Celery's pool gets it, as in Arpeggio's own workers.
+
+A suspect runs alone. A task that has killed too many workers fails, with its errbacks and its chord, and is kept as a
+dead letter. A task that was cancelled while its message waited does not run.
+"""
+
+from __future__ import annotations
+
+import json
+import time
+from dataclasses import dataclass
+from typing import Any, Callable, NoReturn
+
+from celery.exceptions import TaskRevokedError
+from celery.worker import state
+from celery.worker.request import Request
+from celery.worker.worker import WorkController
+
+from .. import shared_with_operator as shared
+from ..books_of_held_messages import Books
+from ..intake import Intake
+from ..orders import Orders
+from ..pod_status import log
+from ..servers import REDIS_ERRORS
+from ..work_done import WorkDone
+from .isolation import Isolation
+from .losses import PoisonMessage, why_not_run
+
+LOOK_AGAIN_SECONDS = 0.2
+
+
+class NotRun:
+    """Stands in for a request that does not run now. Celery then frees the slot that it had taken for it."""
+
+    def execute_using_pool(self, _pool: object) -> NoReturn:
+        raise TaskRevokedError()
+
+
+@dataclass(eq=False)
+class Admission:
+    slots: int
+    books: Books
+    orders: Orders
+    intake: Intake
+    isolation: Isolation
+    work: WorkDone
+
+    def admit(self, process_task: Callable[..., Any], worker: WorkController, request: Request) -> Any:
+        try:
+            may_run = self._may_run(worker, request)
+        except REDIS_ERRORS as error:
+            log(f'a task begins without a look at earlier deaths: {error}')
+            may_run = True
+        if not may_run:
+            return process_task(worker, NotRun())
+        self.work.begun[self.intake.queue_of(request)] += 1
+        return process_task(worker, request)
+
+    def _may_run(self, worker: WorkController, request: Request) -> bool:
+        headers, isolation = request.message.headers or {}, self.isolation
+        error = why_not_run(headers)
+        if error:
+            self._fail(request, error)
+            return False
+        if self._is_withdrawn(request):
+            state.revoked.add(request.id)  # So Celery does not run it.
+        suspicion = isolation.suspicion_in(headers)
+        if suspicion or isolation.running or isolation.waiting:
+            isolation.acquit_ended()
+            if self._others_beside(request) >= isolation.most_at_once(suspicion.at_once if suspicion else self.slots):
+                self._wait_for_others(worker, request)
+                return False
+            self.books.note_begun(self.intake.tag_of(request))
+        if suspicion:
+            isolation.running[request] = suspicion
+        return True
+
+    def _is_withdrawn(self, request: Request) -> bool:
+        if not self.orders.has_withdrawn:
+            return False
+        return self.books.client.zscore(self.books.prefix + shared.WITHDRAWN_KEY, request.id) is not None
+
+    def _others_beside(self, request: Request) -> int:
+        return sum(
+            each is not request and each not in self.isolation.waiting and self.intake.is_handed_over(each)
+            for each in list(state.reserved_requests)
+        )
+
+    def _wait_for_others(self, worker: WorkController, request: Request) -> None:
+        self.books.note_waiting(self.intake.tag_of(request))
+        if not self.isolation.waiting:
+            worker.consumer.timer.call_after(LOOK_AGAIN_SECONDS, self._try_again, (worker,))
+        self.isolation.waiting.append(request)
+
+    def _try_again(self, worker: WorkController) -> None:
+        requests, self.isolation.waiting = self.isolation.waiting, []
+        for request in requests:
+            worker.process_task(request)
+
+    def _fail(self, request: Request, error: Exception) -> None:
+        if isinstance(error, PoisonMessage) and shared.MOST_DEATHS_HEADER not in request.message.headers:
+            self._keep_dead_letter(request, error)
+        log(f'{request.name}[{request.id}] is not run: {error}')
+        state.task_ready(request)
+        backend = request.task.backend
+        backend.mark_as_failure(request.id, error, request=request._context, store_result=request.store_errors)
+        request.acknowledge()
+
+    def _keep_dead_letter(self, request: Request, error: PoisonMessage) -> None:
+        entry = self.books.entry_of(self.intake.tag_of(request)).decode()
+        if not entry:
+            return
+        # The first item of the entry, exactly as it was written.
+        text = entry[1 : json.JSONDecoder().raw_decode(entry, 1)[1]]
+        at = time.strftime('%Y-%m-%dT%H:%M:%S.000Z', time.gmtime())
+        key = self.books.prefix + shared.DEAD_LETTERS_KEY + self.intake.queue_of(request)
+        self.books.client.lpush(key, json.dumps({'reason': 'Poison', 'message': str(error), 'at': at, 'text': text}))
+        self.books.client.ltrim(key, 0, shared.MOST_DEAD_LETTERS - 1)

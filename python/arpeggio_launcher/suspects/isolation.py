@@ -1,0 +1,48 @@
+"""The suspects that run in this worker, and the requests that wait so that a suspect has the worker for itself."""
+
+from __future__ import annotations
+
+from typing import Any, Mapping, NamedTuple
+
+from celery.worker import state
+from celery.worker.request import Request
+
+from ..books_of_held_messages import Books
+from ..shared_with_operator import DEATHS_KEY, SUSPECT_HEADER
+
+
+class Suspicion(NamedTuple):
+    # How many tasks may run at once, the suspect included.
+    at_once: int
+    # The dead worker.
+    death: str
+
+
+class Isolation:
+    def __init__(self, books: Books) -> None:
+        self._client = books.client
+        self._deaths_key = books.prefix + DEATHS_KEY
+        self.running: dict[Request, Suspicion] = {}
+        self.waiting: list[Request] = []
+
+    def suspicion_in(self, headers: Mapping[str, Any]) -> Suspicion | None:
+        """A mark counts only while its death is unexplained."""
+        mark = headers.get(SUSPECT_HEADER)
+        if isinstance(mark, list) and self._client.hexists(self._deaths_key, mark[1]):
+            return Suspicion(at_once=mark[2], death=mark[1])
+        return None
+
+    def most_at_once(self, without_suspects: float) -> float:
+        return min([without_suspects, *(suspicion.at_once for suspicion in self.running.values())])
+
+    def needs_room(self) -> bool:
+        if self.waiting:
+            return True
+        return bool(self.running) and len(state.reserved_requests) >= self.most_at_once(float('inf'))
+
+    def acquit_ended(self) -> None:
+        """A suspect that has ended did not kill the worker. A death without suspects is closed."""
+        for request in list(self.running):
+            suspicion = None if request in state.reserved_requests else self.running.pop(request, None)
+            if suspicion and self._client.hincrby(self._deaths_key, suspicion.death, -1) <= 0:
+                self._client.hdel(self._deaths_key, suspicion.death)

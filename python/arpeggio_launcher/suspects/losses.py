@@ -1,0 +1,37 @@
+"""What the headers of a message say about the workers that had it before."""
+
+from __future__ import annotations
+
+from typing import Any, Mapping
+
+from billiard.exceptions import WorkerLostError
+
+from .. import shared_with_operator as shared
+
+
+class PoisonMessage(Exception):
+    __module__ = 'arpeggio'
+
+
+def count_in(headers: Mapping[str, Any], name: str) -> int | None:
+    """A header `[retries, count]` counts only during the retry in which it was written."""
+    value = headers.get(name)
+    is_current = isinstance(value, list) and len(value) > 1 and value[0] == (headers.get('retries') or 0)
+    return headers[name][1] if is_current else None
+
+
+def why_not_run(headers: Mapping[str, Any]) -> Exception | None:
+    """The error with which a task fails instead of running again. The same as `lossesOf` and its use in our worker."""
+    deliveries, deaths = count_in(headers, shared.DELIVERIES_HEADER), count_in(headers, shared.DEATHS_HEADER)
+    was_cut_off = headers.get('redelivered') if deliveries is None else deliveries > 0
+    if was_cut_off and shared.ON_LOST_HEADER in headers:
+        lost: Exception = WorkerLostError('the worker that had it before was lost, and retry.onLost is Fail')
+        return lost
+    # Deliveries that the deaths do not explain were counted by an older release, which took each for a death.
+    deaths = (deliveries or 0) if deaths is None else deaths + max(0, (deliveries or 0) - max(1, deaths))
+    escalates_after = headers.get(shared.MOST_DEATHS_HEADER)
+    if deaths < (escalates_after or shared.MOST_DEATHS):
+        return None
+    workers = 'a worker' if deaths == 1 else f'{deaths} workers'
+    then = 'it is tried again in the queue of retry.escalateTo' if escalates_after else 'it is not run again'
+    return PoisonMessage(f'{workers} died while they ran this task and no other; {then}')

@@ -1,0 +1,60 @@
+"""Finds settings of the application with which work would be lost, done twice or hidden.
+
+The worker reports them with its lease, each as a reason with the tasks or values in question.
+`operator/conditions/settings-safe.ts` has the sentences. Only the worker can tell: it knows what the application had
+set before our settings, and what it has set after them.
+"""
+
+from __future__ import annotations
+
+from typing import Collection
+
+from celery import Celery
+from celery.app import trace
+from celery.backends.redis import RedisBackend
+
+from .app_settings import AppSettings
+
+
+def concerns_of(app: Celery, settings: AppSettings, acks_late: bool) -> dict[str, list[str]]:
+    conf, backend = app.conf, type(app.backend)
+    tasks = {name: task for name, task in app.tasks.items() if not name.startswith('celery.')}
+    accepts = [str(each).rsplit('/')[-1] for each in conf.accept_content or []]
+    # Later releases store a result if the message asks for it.
+    obeys_message = hasattr(trace, 'get_actual_ignore_result')
+    found: dict[str, Collection[str]] = {
+        'ResultsElsewhere': [] if issubclass(backend, RedisBackend) else [f'{backend.__module__}.{backend.__name__}'],
+        'SettingOverruled': settings.overruled_in(conf),
+        'JsonRefused': [] if 'json' in accepts else accepts or ['nothing'],
+        'ResultsNotJson': [] if conf.result_serializer == 'json' else [str(conf.result_serializer)],
+        'ResultsIgnored': [] if obeys_message else [name for name, task in tasks.items() if task.ignore_result],
+        'AcknowledgedEarly': [name for name, task in tasks.items() if acks_late and not task.acks_late],
+        'ClientsLookElsewhere': _own_result_store(app),
+        'PrefixDiffers': settings.other_prefixes,
+        # The operator leaves out those that have a TaskQueue.
+        'QueueMissing': set(queues_in(conf.task_routes)),
+    }
+    return {reason: sorted(what)[: 50 if reason == 'QueueMissing' else 5] for reason, what in found.items() if what}
+
+
+def queues_in(routes: object) -> list[str]:
+    """The queues that task_routes names. It is a dictionary, a list of pairs, or a list of both and of functions."""
+    if isinstance(routes, dict):
+        return [name for route in routes.values() for name in _queue_in(route)]
+    if not isinstance(routes, (list, tuple)):
+        return []
+    if len(routes) == 2 and not isinstance(routes[0], (dict, list, tuple)) and isinstance(routes[1], (str, dict)):
+        return _queue_in(routes[1])
+    return [name for each in routes for name in queues_in(each)]
+
+
+def _queue_in(route: object) -> list[str]:
+    queue = route.get('queue') if isinstance(route, dict) else route
+    name = getattr(queue, 'name', queue)
+    return [name] if isinstance(name, str) else []
+
+
+def _own_result_store(app: Celery) -> list[str]:
+    """Where the application itself keeps results, if that is no Redis. Its other processes look for them there."""
+    scheme = str(app.conf.first('result_backend', 'CELERY_RESULT_BACKEND') or '').split(':')[0]
+    return [] if scheme in ('', 'redis', 'rediss', 'sentinel', 'disabled') else [scheme]

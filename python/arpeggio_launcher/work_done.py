@@ -1,0 +1,34 @@
+"""Counts tasks and their time. The operator computes from it how fast a queue is, and how many pods a pool needs."""
+
+from __future__ import annotations
+
+import time
+from collections import Counter
+from typing import Any, Callable
+
+from celery.worker import state
+from celery.worker.request import Request
+
+
+class WorkDone:
+    def __init__(self) -> None:
+        # By queue, the tasks that have begun since the last report.
+        self.begun: Counter[str] = Counter()
+        self._ended = 0
+        self._seconds = 0.0
+
+    def count_end(self, task_ready: Callable[..., Any], request: Request, *args: Any, **kwargs: Any) -> Any:
+        if request in state.active_requests:
+            self._ended += 1
+            self._seconds += _seconds_of(request)
+        return task_ready(request, *args, **kwargs)
+
+    def totals(self) -> dict[str, int]:
+        running = list(state.active_requests)
+        seconds = self._seconds + sum(map(_seconds_of, running))
+        return {'ended': self._ended, 'workedMs': round(seconds * 1000), 'running': len(running)}
+
+
+def _seconds_of(request: Request) -> float:
+    """A task that never began has no start."""
+    return max(0.0, time.time() - float(request.time_start)) if request.time_start else 0.0

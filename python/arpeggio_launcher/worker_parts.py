@@ -1,0 +1,51 @@
+"""Makes the parts of the launcher, and gives each the others that it needs."""
+
+from __future__ import annotations
+
+import os
+from urllib.parse import urlsplit
+
+from .app_settings import AppSettings
+from .books_of_held_messages import Books
+from .hang_guard import HangGuard
+from .intake import Intake
+from .large_values.object_store import ObjectStore
+from .large_values.store import ValueStore
+from .large_values.volume import Volume
+from .lease import Lease
+from .on_rabbitmq.intake import RabbitIntake
+from .on_redis.intake import RedisIntake
+from .orders import Orders
+from .pod import Pod
+from .servers import Servers
+from .shared_with_operator import VOLUME_PATH
+from .suspects.admission import Admission
+from .suspects.isolation import Isolation
+from .work_done import WorkDone
+
+
+class WorkerParts:
+    def __init__(self, pod: Pod, servers: Servers, books: Books, guard: HangGuard) -> None:
+        self.pod = pod
+        self.servers = servers
+        self.guard = guard
+        self.settings = AppSettings(pod, servers, books.name)
+        self.work = WorkDone()
+        self.values = _value_store_of(pod)
+        orders, isolation = Orders(), Isolation(books)
+        self.intake: Intake = (
+            RabbitIntake(pod, books, orders, isolation)
+            if servers.is_rabbitmq
+            else RedisIntake(pod, books, orders, isolation, self.settings.merged['broker_transport_options'])
+        )
+        self.admission = Admission(pod.slots, books, orders, self.intake, isolation, self.work)
+        self.lease = Lease(pod, books, orders, self.intake, isolation, self.work)
+
+
+def _value_store_of(pod: Pod) -> ValueStore | None:
+    address = urlsplit(pod.secret('values').strip())
+    if not address.netloc:
+        return None
+    if address.scheme == 'volume':
+        return Volume(address, os.environ.get('ARPEGGIO_VALUES_PATH') or VOLUME_PATH)
+    return ObjectStore(address, pod)

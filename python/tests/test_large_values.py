@@ -1,0 +1,74 @@
+import hashlib
+import time
+from urllib.parse import urlsplit
+
+import pytest
+
+from arpeggio_launcher.large_values.arguments import LargeArguments, ValueUnavailable
+from arpeggio_launcher.large_values.object_store import failure_of
+from arpeggio_launcher.large_values.store import StoreRefused, with_retries
+from arpeggio_launcher.large_values.volume import Volume
+
+CONTENT = b'{"rows": [1, 2]}'
+NAME = 'run-1/' + hashlib.sha256(CONTENT).hexdigest()
+
+
+@pytest.fixture(autouse=True)
+def pauses(monkeypatch):
+    made = []
+    monkeypatch.setattr(time, 'sleep', made.append)
+    return made
+
+
+@pytest.fixture
+def volume(tmp_path):
+    made = Volume(urlsplit('volume://claim/team/a'), str(tmp_path))
+    made.put(NAME, CONTENT)
+    return made
+
+
+def reference(name=NAME, mark='m'):
+    return {'arpeggio.dev/value': f'volume://claim/team/a/{name}', 'arpeggio.dev/mark': mark, 'bytes': 16}
+
+
+def test_only_references_with_the_mark_of_the_message_become_values(volume):
+    given = [[reference()], {'data': reference(mark='made by a user')}]
+    assert LargeArguments(volume).resolve(given, 'm', 'run-1') == [[{'rows': [1, 2]}], given[1]]
+
+
+@pytest.mark.parametrize(('name', 'run'), [(NAME, 'run-2'), ('../' + NAME[6:], '..')])
+def test_a_task_gets_no_value_from_outside_its_run(volume, name, run):
+    with pytest.raises(ValueUnavailable, match='has its values in volume://claim/team/a/'):
+        LargeArguments(volume).resolve(reference(name), 'm', run)
+
+
+def test_a_changed_or_deleted_value_fails_the_task(volume):
+    volume.put(NAME, b'{}')
+    with pytest.raises(ValueUnavailable, match='it was changed there'):
+        LargeArguments(volume).resolve(reference(), 'm', 'run-1')
+    volume.delete_run('run-1')
+    with pytest.raises(ValueUnavailable, match='is not there any more'):
+        LargeArguments(volume).resolve(reference(), 'm', 'run-1')
+
+
+@pytest.mark.parametrize(('error', 'waited'), [(OSError, [1, 2, 3, 4]), (StoreRefused, [1, 2])])
+def test_a_store_that_is_away_is_asked_more_often_than_one_that_refuses(pauses, error, waited):
+    def fail():
+        raise error()
+
+    with pytest.raises(error):
+        with_retries([1, 2, 3, 4], fail)
+    assert pauses == waited
+
+
+@pytest.mark.parametrize(
+    ('status', 'content', 'kind', 'text'),
+    [
+        (404, b'<Code>NoSuchBucket</Code>', StoreRefused, 'answers NoSuchBucket: make the bucket'),
+        (429, b'', OSError, 'answers the status 429: it is overloaded'),
+    ],
+)
+def test_an_answer_of_the_object_store_comes_with_a_way_out(status, content, kind, text):
+    failure = failure_of('store', status, content)
+    assert type(failure) is kind
+    assert text in str(failure)

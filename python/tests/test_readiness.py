@@ -1,0 +1,33 @@
+import pytest
+
+from arpeggio_launcher.app_import import find_app_or_refuse
+from arpeggio_launcher.pod_status import mark_online, tell_end
+from startup_probe import is_online
+
+
+def test_a_pod_is_ready_once_its_worker_is_online(termination_log):
+    assert not is_online(termination_log, 1)
+    mark_online()
+    assert is_online(termination_log, 1)
+
+
+def test_a_pod_whose_app_cannot_be_imported_is_never_ready(termination_log):
+    with pytest.raises(SystemExit) as ended:
+        find_app_or_refuse(__import__, 'nowhere')
+    assert ended.value.code == 78
+    assert termination_log.read_text().startswith('AppNotImportable: the Celery app nowhere cannot be imported')
+    assert not is_online(termination_log, 1)
+
+
+def test_a_worker_that_is_ending_is_no_longer_online(termination_log):
+    mark_online()
+    tell_end('WorkerStalled', 'it hangs,\n  and starts again')
+    assert termination_log.read_text() == 'WorkerStalled: it hangs, and starts again'
+    assert not is_online(termination_log, 1)
+
+
+def test_the_reason_is_told_whatever_characters_an_error_has(termination_log):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr('arpeggio_launcher.pod_status.log', lambda _: None)
+        tell_end('AppNotImportable', 'no file größe-\udcff.py')
+    assert termination_log.read_text(encoding='utf-8') == 'AppNotImportable: no file größe-?.py'

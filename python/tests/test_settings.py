@@ -1,0 +1,75 @@
+import os
+
+import pytest
+from celery import Celery
+from kombu import Queue
+
+from arpeggio_launcher.app_settings import AppSettings
+from arpeggio_launcher.devices import Devices
+from arpeggio_launcher.run_worker import command_of
+from arpeggio_launcher.servers import Servers
+from arpeggio_launcher.unsafe_settings import queues_in
+
+REDIS = 'redis://redis.invalid/0'
+
+
+def test_sentinels_get_account_and_database_of_the_first_url(pod_with):
+    url = 'sentinel://ml:pw@a.invalid:1/2; sentinel://b.invalid'
+    servers = Servers(pod_with(broker=url, results=REDIS, masterName='main\n', sentinelPassword='s'), {})
+    assert servers.broker_url == 'sentinel://ml:pw@a.invalid:1/2;sentinel://ml:pw@b.invalid/2'
+    assert servers.broker_sentinels['master_name'] == 'main'
+    assert servers.broker_sentinels['sentinel_kwargs']['password'] == 's'
+    assert servers.results_sentinels == {}
+
+
+def test_tls_always_checks_the_certificate(pod_with):
+    servers = Servers(pod_with(broker='rediss://redis.invalid/0', results=REDIS), {})
+    assert servers.broker_url == 'rediss://redis.invalid/0?ssl_cert_reqs=required'
+
+
+@pytest.mark.parametrize(('path', 'vhost'), [('', '/'), ('/%2F', '/'), ('/a%20b*', 'a%20b%2A')])
+def test_the_books_of_a_rabbitmq_are_named_after_its_virtual_host(pod_with, path, vhost):
+    servers = Servers(pod_with(broker=f'amqp://rabbit.invalid{path}', results=REDIS, resultKeyPrefix='ml:'), {})
+    assert servers.books_prefix == f'ml:arp:amqp:{vhost}:'
+
+
+def test_our_settings_win_and_the_app_keeps_its_other_transport_options(pod_with, monkeypatch):
+    monkeypatch.setattr(os, 'environ', {})
+    pod = pod_with(broker=REDIS, results=REDIS, keyPrefix='ml:')
+    settings, conf = AppSettings(pod, Servers(pod, {}), 'books'), Celery(set_as_current=False).conf
+    conf.broker_transport_options = {'visibility_timeout': 60, 'global_keyprefix': 'shop:', 'max_connections': 5}
+    settings.put(conf)
+    options = conf.broker_transport_options
+    assert [options[name] for name in ('unacked_key', 'global_keyprefix', 'max_connections')] == [
+        'unacked:books',
+        'ml:',
+        5,
+    ]
+    assert (settings.other_prefixes, settings.overruled_in(conf)) == ({'shop: (keyPrefix)'}, [])
+    conf.task_acks_late, options['visibility_timeout'] = False, 60
+    assert settings.overruled_in(conf) == ['task_acks_late', 'broker_transport_options']
+
+
+def test_our_options_stand_before_the_settings_of_the_command_line(pod_with):
+    words = command_of(pod_with({'prefetch': 3}), ['-A', 'shop', 'worker', '--', 'task.x=1'])
+    assert ' '.join(words) == (
+        'celery -A shop worker -Q celery -n celery@none --prefetch-multiplier 3 --without-gossip -- task.x=1'
+    )
+
+
+@pytest.mark.parametrize(
+    ('routes', 'queues'),
+    [
+        (None, []),
+        ({'a.*': 'io', 'b': {'queue': Queue('gpu')}, 'c': {'priority': 1}}, ['io', 'gpu']),
+        (([('a.*', {'queue': 'io'}), ('b', 'gpu')],), ['io', 'gpu']),
+        ([print, {'a': 'io'}, 'shop.route'], ['io']),
+    ],
+)
+def test_queues_are_found_in_every_form_of_routes(routes, queues):
+    assert queues_in(routes) == queues
+
+
+def test_processes_share_the_devices_in_turn():
+    devices = Devices('nvidia.com/gpu', 4, 2, {'NVIDIA_VISIBLE_DEVICES': 'all'})
+    assert [devices.share_of(index) for index in range(3)] == ['0,1', '2,3', '0,1']

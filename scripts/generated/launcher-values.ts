@@ -1,0 +1,94 @@
+import { limits } from '#core/base/limits.ts';
+import * as largeValue from '#core/celery/large-value.ts';
+import { celeryReleases, unfitExitCode } from '#core/celery/launcher-terms.ts';
+import { usualPriorityLists } from '#core/celery/queue-key.ts';
+import { MOST_DEATHS } from '#core/celery/redelivery.ts';
+import * as message from '#core/celery/task-message.ts';
+import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { goneValue, otherRefusals, refusalsOfStores } from '#core/connection/value-store-refusals.ts';
+import { valueVolumePath, volumeTroubles } from '#core/connection/value-volume.ts';
+import { trafficFunctions } from '#core/traffic/traffic-script.ts';
+import { BrokerKeys, DEAD_LETTERS } from '#io/brokers/broker-keys.ts';
+import { REPORTED } from '#io/brokers/redis/celery-books.ts';
+import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
+import { leftValuesKey, valueRunsKey } from '#io/values/redis/value-books.ts';
+
+export const launcherValuesPath = 'python/arpeggio_launcher/shared_with_operator.py';
+
+const keys = new BrokerKeys('');
+
+const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
+  'The launcher and its pod': {
+    OLDEST_CELERY: celeryReleases.oldest,
+    NEWEST_CELERY: celeryReleases.newest,
+    UNFIT_EXIT_CODE: unfitExitCode,
+  },
+  'Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.': {
+    RABBITMQ_BOOKS_PREFIX: booksPrefix('', { vhost: '{vhost}' }),
+    BOOKS_KEY: keys.books,
+    BOOK_MESSAGES_KEY: keys.book('').unacked,
+    BOOK_INDEX_KEY: keys.book('').unackedIndex,
+    REPORTED_MEMBER: REPORTED,
+    STARTS_KEY: keys.counter(''),
+    LEASE_KEY: keys.lease(''),
+    REST_KEY: keys.rest(''),
+    WITHDRAWN_KEY: keys.marked,
+    DEATHS_KEY: keys.deaths,
+    DEAD_LETTERS_KEY: keys.dead(''),
+    LOST_KEY: keys.lost(''),
+    SEND_AGAIN_KEY: keys.back,
+    QUEUE_RULES_KEY: keys.traffic,
+    TAKEN_KEY: keys.taken,
+    PRIORITY_SEPARATOR: usualPriorityLists.separator,
+    PRIORITY_STEPS: usualPriorityLists.steps,
+  },
+  Limits: {
+    LEASE_MS,
+    MOST_DEATHS,
+    MOST_DEAD_LETTERS: DEAD_LETTERS,
+    MOST_VALUE_BYTES: limits.largeValueBytes,
+  },
+  'Headers of messages (core/celery/task-message.ts)': {
+    KEY_HEADER: message.keyHeader,
+    ON_LOST_HEADER: message.onLostHeader,
+    DELIVERIES_HEADER: message.deliveriesHeader,
+    DEATHS_HEADER: message.deathsHeader,
+    MOST_DEATHS_HEADER: message.mostDeathsHeader,
+    SUSPECT_HEADER: message.suspectHeader,
+  },
+  'Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.': {
+    VALUES_ABOVE_HEADER: largeValue.valuesAboveHeader,
+    GIVEN_VALUES_HEADER: largeValue.givenValuesHeader,
+    GIVEN_VALUES_TASK: largeValue.givenValuesTask,
+    VALUE_URL_KEY: largeValue.urlKey,
+    VALUE_MARK_KEY: largeValue.markKey,
+    VALUE_RUNS_KEY: valueRunsKey,
+    LEFT_VALUES_KEY: leftValuesKey,
+    VOLUME_PATH: valueVolumePath,
+    GONE_VALUE: goneValue,
+    STORE_WAYS_OUT: refusalsOfStores,
+    OTHER_WAYS_OUT: otherRefusals,
+    VOLUME_TROUBLES: volumeTroubles,
+  },
+  'The functions with which all workers keep the limits of queues (core/traffic/traffic-script.ts)': {
+    QUEUE_RULES_LUA: trafficFunctions,
+  },
+};
+
+/** The module through which the launcher knows the values that the TypeScript programs use. */
+export function buildLauncherValues(): string {
+  const texts = Object.entries(sections).map(([title, values]) =>
+    [`# ${title}`, ...Object.entries(values).map(([name, value]) => `${name} = ${pythonOf(value)}`)].join('\n'),
+  );
+  const head = '"""Made by npm run generate from scripts/generated/launcher-values.ts; do not edit."""';
+  return `${[head, ...texts].join('\n\n')}\n`;
+}
+
+function pythonOf(value: unknown, indent = ''): string {
+  if (typeof value === 'boolean') return value ? 'True' : 'False';
+  if (typeof value === 'string' && value.includes('\n')) return `r"""${value}"""`;
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value);
+  const inner = `${indent}    `;
+  const lines = Object.entries(value).map(([key, each]) => `${inner}${pythonOf(key)}: ${pythonOf(each, inner)},\n`);
+  return `{\n${lines.join('')}${indent}}`;
+}

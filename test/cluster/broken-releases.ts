@@ -1,0 +1,56 @@
+import { afterAll, beforeAll, test } from 'vitest';
+import { CELERY_APP_IMAGE } from '../../tools/cluster/images.ts';
+import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
+
+const files = {
+  'good.py': "import celery\napp = celery.Celery()\napp.task(name='greet')(lambda: 'hello')",
+  'broken.py': 'import not_in_this_image',
+  'good-tasks.ts': "export const greet = () => 'hello';",
+  'broken-tasks.ts': "import 'not-in-this-image';",
+};
+
+function celeryRelease(name: string): object {
+  const volumes = [{ name: 'tasks', mountPath: '/own', configMap: { name: `release-${name}` } }];
+  const env = [{ name: 'PYTHONPATH', value: '/own' }];
+  return { runtime: 'Celery', image: CELERY_APP_IMAGE, celery: { app: name, pool: 'solo' }, volumes, env };
+}
+
+function typescriptRelease(name: string): object {
+  return { volumes: [{ name: 'tasks', mountPath: '/app/tasks', configMap: { name: `release-${name}` } }] };
+}
+
+/** A rollout of code that cannot be imported. */
+export function testBrokenReleases(lab: EffectsLab): void {
+  beforeAll(async () => {
+    for (const release of ['good', 'broken']) {
+      const own = Object.entries(files).filter(([name]) => name.startsWith(release));
+      const literals = own.map(([name, text]) => `--from-literal=${name}=${text}`);
+      await lab.kubectl('create', 'configmap', `release-${release}`, ...literals);
+    }
+  });
+  afterAll(() => lab.clear());
+
+  test.for([
+    { name: 'celery', releaseOf: celeryRelease },
+    { name: 'typescript', releaseOf: typescriptRelease },
+  ])('a $name release that cannot be imported leaves the only pod of a pool at work', async (row, { expect }) => {
+    const { name, releaseOf } = row;
+    const greet = { task: 'greet', queue: name };
+    await lab.apply(queueOf(name), poolOf(name, name, { replicas: 1, ...releaseOf('good') }));
+    expect(await lab.run(`${name}-before`, { chain: [greet] })).toMatchObject({ result: 'hello' });
+    await lab.kubectl('rollout', 'status', `deployment/${name}`, '--timeout=240s');
+    const [healthy] = await lab.podsOf(name);
+
+    await lab.apply(poolOf(name, name, { replicas: 1, ...releaseOf('broken') }));
+    const path = 'jsonpath={.items[*].status.containerStatuses[0].restartCount}';
+    const restarts = async (): Promise<number> =>
+      Math.max(
+        ...(await lab.kubectl('get', 'pods', '-l', `arpeggio.dev/pool=${name}`, '-o', path)).split(' ').map(Number),
+      );
+    await expect.poll(restarts, patiently).toBeGreaterThanOrEqual(2);
+
+    const staying = (await lab.podsOf(name)).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+    expect(staying.map(({ metadata }) => metadata.name)).toContain(healthy?.metadata.name);
+    expect(await lab.run(`${name}-after`, { chain: [greet] })).toMatchObject({ result: 'hello' });
+  });
+}
