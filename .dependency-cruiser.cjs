@@ -79,6 +79,12 @@ module.exports = {
       'Controllers stand on what is observed, asked and driven, not the other way about.',
     ),
     rule(
+      'operator-knows-no-broker',
+      { path: '^operator/' },
+      { path: '^io/brokers/([^/]+/|broker-keys)' },
+      'The operator uses OperatorBroker. Only io/brokers/open.ts knows which broker that is.',
+    ),
+    rule(
       'operator-knows-no-worker',
       { path: '^operator/' },
       { path: '^(worker-image|cli|scripts|tools|test)/' },

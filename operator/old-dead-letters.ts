@@ -2,8 +2,6 @@ import { limits } from '#core/base/limits.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import type { Log } from '#core/base/log.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { BrokerKeys } from '#io/brokers/broker-keys.ts';
-import { dropOldLetters } from '#io/brokers/redis/dead-letters.ts';
 import { processTimers, rest } from '#io/process-timers.ts';
 import type { ConnectionRegistry } from './connections/connection-registry.ts';
 import type { OpenConnection } from './connections/connection-state.ts';
@@ -39,14 +37,13 @@ async function lookOnce({ connections, reflectors, log }: OldLettersOptions): Pr
   }
 }
 
-async function dropFrom({ settings, brokerClient }: OpenConnection, queue: TaskQueue): Promise<number> {
+async function dropFrom({ broker }: OpenConnection, queue: TaskQueue): Promise<number> {
   const { deadLetters } = queue.spec;
   if (deadLetters === undefined) return 0;
   const { maxKept: most = limits.deadLetters, ttl = '' } = deadLetters;
   const lifeMs = parseDurationMs(ttl);
   const sinceMs = lifeMs === undefined ? undefined : Date.now() - lifeMs;
-  const list = new BrokerKeys(settings.keyPrefix).dead(wireNameOf(queue));
-  return dropOldLetters(brokerClient, list, { most, sinceMs });
+  return broker.contentsOf(wireNameOf(queue)).dead.dropOld({ most, sinceMs });
 }
 
 function hasRested(ms: number, signal: AbortSignal): Promise<boolean> {

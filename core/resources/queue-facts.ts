@@ -1,12 +1,15 @@
-/** What only the management API tells about a queue. */
+import type { MessagesKeptReason } from './reasons.ts';
+
+/** What a broker tells its administrators about a queue. */
 export interface QueueFacts {
-  /** As in `x-max-length` of the queue's declaration. */
-  readonly arguments: Readonly<Record<string, unknown>>;
-  /** The name of the policy that holds for it. */
-  readonly policy?: string;
-  /** The same settings by policy, without `x-`. */
-  readonly policySettings: Readonly<Record<string, unknown>>;
-  readonly ready?: number;
+  /** Set if the queue's settings drop waiting messages. */
+  readonly loss: QueueLoss | undefined;
   /** Messages that any worker has taken and not acknowledged. */
-  readonly unacknowledged?: number;
+  readonly unacknowledged: number | undefined;
+}
+
+export interface QueueLoss {
+  readonly reason: MessagesKeptReason;
+  /** Continues a sentence that begins with the queue's name: what is dropped, by which setting, and the way out. */
+  readonly says: string;
 }

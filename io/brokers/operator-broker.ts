@@ -1,7 +1,11 @@
+import type { QueueFacts } from '#core/resources/queue-facts.ts';
+import type { Destination } from '#core/workflow/state/destination.ts';
+import type { ServerFailure } from '../server-failure.ts';
 import type { Broker } from './broker.ts';
 import type { BrokerDepths, DepthsWanted } from './broker-depths.ts';
 import type { CanvasBroker } from './canvas-broker.ts';
 import type { OutboxEntry } from './outbox-entry.ts';
+import type { QueueContents } from './queue-contents.ts';
 import type { AnswerWhereKnown } from './task-places.ts';
 
 export interface QueueWish {
@@ -21,11 +25,37 @@ export interface ShutdownListener {
   readonly refused?: (message: string) => void;
 }
 
-/** The broker of a connection as the operator uses it. Methods throw `BrokerUnavailable` and nothing else. */
+/** The Redis lists of one priority of a queue: `list` contains the messages, `bell` wakes workers. */
+export interface QueueAddress {
+  readonly db: number;
+  readonly list: string;
+  readonly bell: string;
+}
+
+/** How brokers differ in what users see. */
+export interface BrokerTraits {
+  /** The product's name, for messages to people. No decision may depend on it. */
+  readonly name: string;
+  /** Whether `QueueContents` can read all waiting messages. Every broker counts and purges them. */
+  readonly canListWaiting: boolean;
+  /** Whether Celery workers keep the weights of queues. Arpeggio's own workers keep them on every broker. */
+  readonly canWeighForCelery: boolean;
+  /** Whether the settings of a queue can make the broker drop waiting messages. `readQueueFacts` says if they do. */
+  readonly mayDropWaiting: boolean;
+}
+
+/** Reads the facts of these queues. A queue that does not exist is missing in the map. Rejects with a sentence for people. */
+export type ReadQueueFacts = (queues: readonly string[]) => Promise<ReadonlyMap<string, QueueFacts>>;
+
+/**
+ * The broker of a connection as the operator uses it. Methods throw `BrokerUnavailable` and nothing else. The operator
+ * never asks which broker it has: a difference is one of the `traits`, or a method that not every broker has.
+ */
 export interface OperatorBroker extends Pick<
   Broker,
   'find' | 'withdraw' | 'revoke' | 'ask' | 'retire' | 'takeBack' | 'rest' | 'resume' | 'setRules'
 > {
+  readonly traits: BrokerTraits;
   /** Sends messages that the store of a run kept for this broker. */
   publish(entries: readonly OutboxEntry[]): Promise<void>;
   readDepths(wanted: DepthsWanted): Promise<BrokerDepths>;
@@ -41,8 +71,24 @@ export interface OperatorBroker extends Pick<
   readonly answerWhereKnown: AnswerWhereKnown;
   /** For canvases that Celery clients send. Close what it returns. */
   openCanvases(): CanvasBroker;
-  /** Makes a queue, if the broker needs that and there is none of this name. Changes nothing that exists. */
-  prepare(wish: QueueWish): Promise<void>;
+  /**
+   * Makes a queue if there is none of this name. Changes nothing that exists. Undefined if a queue exists as soon as it has
+   * a message.
+   */
+  readonly prepare: ((wish: QueueWish) => Promise<void>) | undefined;
+  /** Undefined if the broker has no such facts, or the connection does not say where to ask for them. */
+  readonly readQueueFacts: ReadQueueFacts | undefined;
+  /** What lies in a queue. Call it anew for each request. */
+  contentsOf(queue: string): QueueContents;
   /** Moves messages to the lists that the queue's Celery workers read. Resolves to their number. */
   readdress(queue: string): Promise<number>;
+  /** Where the store of a run pushes messages by itself. It does so only if its Redis is this broker. */
+  readonly addressOf: (destination: Destination) => QueueAddress;
+  /**
+   * Asks the servers to which the broker has connected by itself, and reconnects by itself. Resolves to what is wrong with
+   * them, or to undefined. Never rejects. The owner of the Redis client watches that one.
+   */
+  findFailure(): Promise<ServerFailure | undefined>;
+  /** Closes the connections that the broker has made by itself. The Redis client stays open. */
+  close(): Promise<void>;
 }

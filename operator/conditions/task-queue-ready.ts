@@ -23,8 +23,8 @@ export interface TaskQueueFacts {
   readonly lacksValueStore?: boolean;
   /** Why the store for its large values does not work. */
   readonly valueStoreTrouble?: string;
-  /** A WorkerPool whose workers cannot keep the weight of the queue. */
-  readonly ignoresWeight?: string;
+  /** A WorkerPool whose workers cannot keep the weight of the queue on its broker. */
+  readonly ignoresWeight?: { readonly pool: string; readonly brokerName: string };
   /** No worker takes the waiting messages, and no WorkerPool serves the queue. */
   readonly isUnserved: boolean;
   /** The Redis lists that contain messages with a priority. */
@@ -67,11 +67,11 @@ function judgeUse(facts: TaskQueueFacts): Verdict {
   }
   const lack =
     facts.lacksValueStore === true ? `; largeValues has no effect until ${connection} has the key values` : '';
-  const pool = facts.ignoresWeight;
+  const { ignoresWeight } = facts;
   const ignored =
-    pool === undefined
+    ignoresWeight === undefined
       ? ''
-      : `; weight has no effect in WorkerPool ${pool}: Celery takes from all queues of a RabbitMQ`;
+      : `; weight has no effect in WorkerPool ${ignoresWeight.pool}: Celery takes from all queues of a ${ignoresWeight.brokerName}`;
   const message = `tasks go to ${queueName} of connection ${connection}${lack}${ignored}`;
   const trouble = facts.valueStoreTrouble;
   if (trouble !== undefined) {

@@ -175,7 +175,7 @@ export class ConnectionKeeper {
    * stays with the one that became a replica.
    */
   async #findSuccessor(refused: WritesRefusal | undefined): Promise<OpenConnection | undefined> {
-    if (refused === undefined || refused.isOfCourier === true) return undefined;
+    if (refused === undefined || refused.isReportedByBroker === true) return undefined;
     const opened = await this.#open().catch(() => undefined);
     if (opened?.ok !== true) return undefined;
     const refusal = await findRefusal(opened.value).catch(() => 'Broken' as const);
@@ -210,8 +210,8 @@ function isSame(one: ConnectionState, other: ConnectionState): boolean {
   return failure?.reason === before?.reason && failure?.message === before?.message;
 }
 
-function disconnect({ brokerClient, results, courier }: OpenConnection): void {
-  void courier?.close();
+function disconnect({ brokerClient, results, broker }: OpenConnection): void {
+  void broker.close();
   brokerClient.disconnect();
   results.disconnect();
 }

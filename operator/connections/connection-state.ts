@@ -1,7 +1,6 @@
 import type { Redis } from 'ioredis';
 import type { Connection } from '#core/connection/connection.ts';
-import type { OpenCourier } from '#io/brokers/open.ts';
-import type { RedisOperatorBroker } from '#io/brokers/redis/redis-operator-broker.ts';
+import type { OpenBroker } from '#io/brokers/open.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 
 /** Names a connection Secret. Connections never cross namespaces. */
@@ -15,23 +14,16 @@ export interface ConnectionRef {
  * A connection that works. Its clients do not reconnect after a break. Instead the state leaves `Ready`, and the next
  * `Ready` has a new `OpenConnection`.
  */
-export interface OpenConnection {
+export interface OpenConnection extends OpenBroker {
   readonly ref: ConnectionRef;
   readonly settings: Connection;
   /** Version of the Secret. It differs whenever the Secret's content does. */
   readonly version: string;
-  readonly broker: RedisOperatorBroker;
-  /** Set if RabbitMQ is the broker. */
-  readonly courier?: OpenCourier;
-  /** The Redis that is the broker, or records who has which message of the RabbitMQ. */
+  /** The Redis that is the broker, or keeps its books. It is here to be watched and closed: ask `broker` about queues. */
   readonly brokerClient: Redis;
   /** The same client as `brokerClient` when both addresses are the same. */
   readonly results: Redis;
-  /**
-   * Redis' `run_id`: equal for both exactly when broker and results are one server, whatever their databases. That of a
-   * RabbitMQ is its address.
-   */
-  readonly brokerRunId: string;
+  /** Redis' `run_id`. Equal to `brokerRunId` exactly when broker and results are one server, whatever their databases. */
   readonly resultsRunId: string;
   /** The claims on the databases. Absent if nobody else can use them. */
   readonly claims?: { readonly report: () => Promise<void>; readonly end: () => Promise<void> };
@@ -48,8 +40,8 @@ export interface WritesRefusal {
   readonly failure: ConnectionFailure;
   /** True when this is the server that holds runs and results. */
   readonly isHome: boolean;
-  /** True when this is only the RabbitMQ. It may also be away. The open connection goes on as soon as it is back. */
-  readonly isOfCourier?: true;
+  /** True when only `broker.findFailure` reports it. That server may also be away. The broker reconnects by itself. */
+  readonly isReportedByBroker?: true;
 }
 
 /**
@@ -60,7 +52,7 @@ export interface WritesRefusal {
  *
  * `Opening` lasts seconds at most and does not show whether anything is wrong, so conditions stay as they are. A
  * connection whose server takes no writes stays `Ready`, because work that needs none goes on, and has a `refusal`. So
- * does one whose RabbitMQ is away.
+ * does one whose broker reports a failure.
  */
 export type ConnectionState =
   | { readonly state: 'Opening' }

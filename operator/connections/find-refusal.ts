@@ -4,24 +4,24 @@ import { failureOfSide } from './failure-of-side.ts';
 
 /**
  * Asks the servers of a connection whether they take writes; undefined when all do. Rejects when a Redis does not answer.
- * A RabbitMQ that does not answer is a refusal: what runs goes on, because its results are in Redis.
+ * A failure that the broker reports is a refusal: what runs goes on, because its results are in Redis.
  */
 export async function findRefusal({
   brokerClient,
   results,
   settings,
-  courier,
+  broker,
 }: OpenConnection): Promise<WritesRefusal | undefined> {
   const { operatorBroker, operatorResults, keyPrefix, resultKeyPrefix } = settings;
-  const [ofBroker, ofResults, ofCourier] = await Promise.all([
+  const [ofBroker, ofResults, reported] = await Promise.all([
     probeWrites(brokerClient, { address: operatorBroker, prefix: keyPrefix }),
     probeWrites(results, { address: operatorResults, prefix: resultKeyPrefix }),
-    courier?.findFailure(),
+    broker.findFailure(),
   ]);
   const isHome = ofResults !== undefined;
   if (ofBroker !== undefined) return { failure: refused(`broker: ${ofBroker.message}`), isHome };
   if (ofResults !== undefined) return { failure: refused(`results: ${ofResults.message}`), isHome };
-  return ofCourier && { failure: failureOfSide('broker', ofCourier), isHome, isOfCourier: true };
+  return reported && { failure: failureOfSide('broker', reported), isHome, isReportedByBroker: true };
 }
 
 function refused(message: string): ConnectionFailure {

@@ -60,6 +60,7 @@ export async function openConnection(
   }
   const opened = await openOperatorBroker(settings, {
     client: broker.value.redis,
+    runId: broker.value.server.runId,
     db: operatorBroker.db,
     prefix: keyPrefix,
     told: settings.priorityLists,
@@ -83,7 +84,6 @@ export async function openConnection(
     ...opened.value,
     brokerClient: broker.value.redis,
     results: results.value.redis,
-    brokerRunId: opened.value.courier?.id ?? broker.value.server.runId,
     resultsRunId: results.value.server.runId,
   });
 }

@@ -11,7 +11,7 @@ export interface DepthReading {
   readonly takenEver?: ReadonlyMap<string, number>;
   /** Queues from which workers outside of WorkerPools take, as far as it was seen. */
   readonly servedElsewhere?: ReadonlySet<string>;
-  /** How many programs listen to each queue. Only RabbitMQ says so. A busy worker of Arpeggio's own does not listen. */
+  /** How many programs listen to each queue. Not every broker says so. A busy worker of Arpeggio's own does not listen. */
   readonly listeners?: ReadonlyMap<string, number>;
   /** The number of dead letters, by queue. */
   readonly dead?: ReadonlyMap<string, number>;

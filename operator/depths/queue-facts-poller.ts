@@ -1,6 +1,7 @@
 import type { Timers } from '#core/base/timers.ts';
 import { errorText } from '#core/base/error-text.ts';
 import type { QueueFacts } from '#core/resources/queue-facts.ts';
+import type { ReadQueueFacts } from '#io/brokers/operator-broker.ts';
 import { processTimers, rest } from '#io/process-timers.ts';
 import type { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { connectionKeyOf, type ConnectionRef, type OpenConnection } from '../connections/connection-state.ts';
@@ -10,7 +11,7 @@ const usualPollMs = 10_000;
 /** While a queue is missing that the operator is about to make. */
 const soonMs = 1_000;
 
-/** The last answer of a management API. */
+/** The last answer of a broker. */
 export type FactsReading = ReadonlyMap<string, QueueFacts> | { readonly unavailable: string };
 
 export interface QueueFactsPollerOptions {
@@ -29,7 +30,7 @@ interface Poll {
   reading?: FactsReading;
 }
 
-/** Asks the management API of every RabbitMQ whose connection names one, now and then. */
+/** Asks every broker that has `readQueueFacts`, now and then. */
 export class QueueFactsPoller {
   readonly #options: QueueFactsPollerOptions;
   readonly #timers: Timers;
@@ -42,7 +43,7 @@ export class QueueFactsPoller {
     this.#unsubscribe = options.connections.subscribe((ref) => this.#follow(ref));
   }
 
-  /** The last answer. Undefined while there is none, or if the connection names no management API. */
+  /** The last answer. Undefined while there is none, or if the broker cannot be asked. */
   get(ref: ConnectionRef): FactsReading | undefined {
     return this.#polls.get(connectionKeyOf(ref))?.reading;
   }
@@ -60,13 +61,13 @@ export class QueueFactsPoller {
     if (state.state === 'Ready' && known?.connection === state.connection) return;
     known?.ended.abort();
     this.#polls.delete(key);
-    if (state.state !== 'Ready' || state.connection.courier?.readQueueFacts === undefined) return;
+    if (state.state !== 'Ready' || state.connection.broker.readQueueFacts === undefined) return;
     const poll = { connection: state.connection, ended: new AbortController() };
     this.#polls.set(key, poll);
-    void this.#run(poll, state.connection.courier.readQueueFacts);
+    void this.#run(poll, state.connection.broker.readQueueFacts);
   }
 
-  async #run(poll: Poll, read: (queues: readonly string[]) => Promise<ReadonlyMap<string, QueueFacts>>): Promise<void> {
+  async #run(poll: Poll, read: ReadQueueFacts): Promise<void> {
     const { ref } = poll.connection;
     const { signal } = poll.ended;
     const { queuesOf, pollEveryMs = usualPollMs } = this.#options;

@@ -6,7 +6,7 @@ import type { DepthReading } from './depth-reading.ts';
 
 /** A worker outside of WorkerPools takes tasks that nobody counts. It may have none at the time of a reading. */
 const DOUBT_MS = 60_000;
-/** A worker may listen to RabbitMQ a moment before it reports that it is online. */
+/** A worker may listen to a queue a moment before it reports that it is online. */
 const MOST_SURPLUS_READINGS = 8;
 
 export interface QueueFlowsOptions {

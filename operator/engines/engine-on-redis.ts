@@ -5,7 +5,7 @@ import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
-import type { QueueAddress } from '#io/brokers/redis/queue-address.ts';
+import type { QueueAddress } from '#io/brokers/operator-broker.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';

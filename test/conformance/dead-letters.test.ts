@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { dropOldLetters } from '#io/brokers/redis/dead-letters.ts';
+import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import type { OpenConnection } from '#operator/connections/connection-state.ts';
 import { dropOldDeadLetters, type OldLettersOptions } from '#operator/old-dead-letters.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -63,7 +64,13 @@ describe('old dead letters', () => {
   test('are dropped by the operator, as their TaskQueue asks for', async () => {
     await bury(3, 2, 1);
     const ref = { namespace: 'shop', name: 'arpeggio' };
-    const connection = { ref, settings: { keyPrefix: '' }, brokerClient: redis.client() } as OpenConnection;
+    const broker = operatorBrokerOnRedis({
+      client: redis.client(),
+      db: 0,
+      prefix: '',
+      openSubscriber: () => redis.client(),
+    });
+    const connection = { ref, broker } as OpenConnection;
     const queue = { metadata: { name: 'mail' }, spec: { connection: 'arpeggio', deadLetters: { ttl: '90m' } } };
     const options = {
       connections: { listReady: () => [connection] },

@@ -1,8 +1,8 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, describe, expect, test } from 'vitest';
-import type { QueueFacts } from '#core/resources/queue-facts.ts';
-import { readQueueFacts } from '#io/brokers/rabbitmq/management-api.ts';
+import { readQueueSettings } from '#io/brokers/rabbitmq/management-api.ts';
+import type { QueueSettings } from '#io/brokers/rabbitmq/queue-settings.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { freePorts } from '../../tools/cluster/free-port.ts';
 import { rabbitOfFile, rabbitReleases } from '../support/rabbitmq.ts';
@@ -15,8 +15,8 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     const { hostname, port } = new URL(url);
     return { tls: false, host: hostname, port: Number(port), path: '' };
   };
-  const read = (...queues: string[]): Promise<ReadonlyMap<string, QueueFacts>> =>
-    readQueueFacts({ address: addressOf(rabbit.managementUrl), broker: rabbit.address }, queues);
+  const read = (...queues: string[]): Promise<ReadonlyMap<string, QueueSettings>> =>
+    readQueueSettings({ address: addressOf(rabbit.managementUrl), broker: rabbit.address }, queues);
   const closing: (() => Promise<void>)[] = [];
   afterAll(async () => {
     for (const close of closing) await close();
@@ -52,13 +52,13 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
 
   test('says what is wrong, without a password', async () => {
     const address = { ...addressOf(rabbit.managementUrl), username: 'ann', password: 's3cret' };
-    const refused = readQueueFacts({ address, broker: rabbit.address }, []);
+    const refused = readQueueSettings({ address, broker: rabbit.address }, []);
     await expect(refused).rejects.toThrow('refuses the account: give it the tag management');
     const [port = 0] = await freePorts(1);
-    const away = readQueueFacts({ address: { ...address, port }, broker: rabbit.address }, []);
+    const away = readQueueSettings({ address: { ...address, port }, broker: rabbit.address }, []);
     await expect(away).rejects.toThrow(`the management API at 127.0.0.1:${port} refuses connections`);
     const guarded = { ...address, isGuarded: true } as const;
-    await expect(readQueueFacts({ address: guarded, broker: rabbit.address }, [])).rejects.toThrow(
+    await expect(readQueueSettings({ address: guarded, broker: rabbit.address }, [])).rejects.toThrow(
       'connections.allowedHosts',
     );
   });
@@ -76,7 +76,7 @@ test('an old server is asked once about a policy, however many queues have it', 
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   const place = { tls: false, host: '127.0.0.1', port } as const;
-  const facts = await readQueueFacts({ address: { ...place, path: '' }, broker: { ...place, vhost: 'v' } }, [
+  const facts = await readQueueSettings({ address: { ...place, path: '' }, broker: { ...place, vhost: 'v' } }, [
     'a',
     'b',
     'c',

@@ -1,7 +1,9 @@
 import type { ConfirmChannel } from 'amqplib';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { Guard } from '../../redis/guarded-connector.ts';
+import type { ServerFailure } from '../../server-failure.ts';
 import { dial } from './dial.ts';
+import { failureFinder } from './failure-finder.ts';
 import { LiveChannel } from './live-channel.ts';
 import { LiveConnection } from './live-connection.ts';
 import type { QueueWish } from '../operator-broker.ts';
@@ -22,6 +24,8 @@ export type { QueueWish } from '../operator-broker.ts';
 export interface AmqpTransport {
   /** Why the server takes no messages now, such as a lack of memory, if it said so. */
   readonly blockedBecause: string | undefined;
+  /** Asks the server. Resolves to what is wrong with it, or to undefined if it works. Never rejects. */
+  findFailure(): Promise<ServerFailure | undefined>;
   /** Makes the queue, as Celery would, if there is none of this name. An existing queue keeps its settings. */
   prepare(wish: QueueWish): Promise<void>;
   /**
@@ -80,6 +84,7 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     get blockedBecause() {
       return publishing.blockedBecause;
     },
+    findFailure: failureFinder(address, counter, publishing),
     prepare: (wish) => prepareQueue(working, wish),
     publish: (messages) => publisher.publish(messages),
     waiting: async (queues) => {

@@ -4,10 +4,10 @@ import { isIP } from 'node:net';
 import { limits } from '#core/base/limits.ts';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { ManagementAddress } from '#core/connection/management-address.ts';
-import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 import { AddressNotAllowed, guardedLookup, type Guard } from '../../redis/guarded-connector.ts';
 import { connectFailures, firstErrorText } from '../../server-failure.ts';
+import type { QueueSettings } from './queue-settings.ts';
 
 const ANSWER_WITHIN_MS = 5_000;
 const columns =
@@ -28,16 +28,16 @@ export interface ManagementOptions {
 type Row = Readonly<Record<string, unknown>>;
 
 /** Reads these queues with one request. Throws `ManagementUnavailable` and nothing else. */
-export async function readQueueFacts(
+export async function readQueueSettings(
   options: ManagementOptions,
   queues: readonly string[],
-): Promise<ReadonlyMap<string, QueueFacts>> {
+): Promise<ReadonlyMap<string, QueueSettings>> {
   const { vhost } = options.broker;
   const all = `/api/queues/${encodeURIComponent(vhost)}`;
   // Without statistics the numbers are fresh, and cost the server little.
   const rows = (await read(options, `${all}?disable_stats=true&enable_queue_totals=true&columns=${columns}`)) as Row[];
   const wanted = new Set(queues);
-  const facts = new Map<string, QueueFacts>();
+  const found = new Map<string, QueueSettings>();
   const asked = new Map<string, Row>();
   for (const row of rows) {
     const name = String(row['name']);
@@ -46,12 +46,12 @@ export async function readQueueFacts(
     const policies = JSON.stringify([row['policy'], row['operator_policy']]);
     if (typeof row['policy'] === 'string' && row['effective_policy_definition'] === undefined && !asked.has(policies))
       asked.set(policies, (await read(options, `${all}/${encodeURIComponent(name)}`)) as Row);
-    facts.set(name, factsOf({ ...row, ...pick(asked.get(policies) ?? {}, 'effective_policy_definition') }));
+    found.set(name, settingsOf({ ...row, ...pick(asked.get(policies) ?? {}, 'effective_policy_definition') }));
   }
-  return facts;
+  return found;
 }
 
-function factsOf(row: Row): QueueFacts {
+function settingsOf(row: Row): QueueSettings {
   const { arguments: args, policy, effective_policy_definition: settings } = row;
   const { messages_ready: ready, messages_unacknowledged: unacknowledged } = row;
   return {

@@ -1,16 +1,20 @@
 import type { Redis } from 'ioredis';
+import type { QueueFacts } from '#core/resources/queue-facts.ts';
 import { processTimers } from '../../process-timers.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { BrokerDepths, DepthsWanted } from '../broker-depths.ts';
+import type { BrokerTraits, OperatorBroker, QueueWish } from '../operator-broker.ts';
 import type { OutboxEntry } from '../outbox-entry.ts';
 import { messagePriority } from '../message-text.ts';
 import { answered } from '../redis/answered.ts';
 import { QueueLists } from '../redis/queue-lists.ts';
 import { readOldest } from '../redis/read-oldest.ts';
-import type { RedisOperatorBroker } from '../redis/redis-operator-broker.ts';
 import { AbsentMessages } from './absent-messages.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
+import { readQueueSettings, type ManagementOptions } from './management-api.ts';
+import { factsOf } from './queue-settings.ts';
 import { RabbitCanvases } from './rabbit-canvases.ts';
+import { contentsOnRabbit } from './rabbit-contents.ts';
 import { openRabbitWorkers } from './rabbit-workers.ts';
 import { LeftMessages } from './send-back.ts';
 import { SureSender, type Outgoing } from './sure-sender.ts';
@@ -20,24 +24,33 @@ import { withdrawWaiting } from './withdraw-waiting.ts';
 export interface RabbitOperatorBrokerOptions {
   readonly transport: AmqpTransport;
   /** What the Redis of the results records: who has which message, and the messages that were returned. */
-  readonly books: RedisOperatorBroker;
+  readonly books: OperatorBroker;
   readonly client: Redis;
   /** What the keys of these records begin with. */
   readonly prefix: string;
+  /** The management API, if the connection names it. */
+  readonly management?: ManagementOptions | undefined;
   /** See `InquiryOptions`. */
   readonly settleMs?: number;
 }
 
-export interface RabbitOperatorBroker extends RedisOperatorBroker {
-  close(): Promise<void>;
+export interface RabbitOperatorBroker extends OperatorBroker {
+  readonly prepare: (wish: QueueWish) => Promise<void>;
 }
+
+const traits: BrokerTraits = {
+  name: 'RabbitMQ',
+  canListWaiting: false,
+  canWeighForCelery: false,
+  mayDropWaiting: true,
+};
 
 /**
  * RabbitMQ carries messages and remote control. Everything about workers and the messages that they have is read from
  * Redis. RabbitMQ cannot be searched, so a message may be anywhere in a queue that is not empty.
  */
 export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): RabbitOperatorBroker {
-  const { transport, books, client, prefix } = options;
+  const { transport, books, client, prefix, management } = options;
   const keys = new BrokerKeys(prefix);
   const workers = openRabbitWorkers({ transport, client, prefix, settleMs: options.settleMs });
   const queues = new WishedQueues(options);
@@ -51,7 +64,8 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     return count;
   };
   return {
-    ...books,
+    traits,
+    ...answeredByBooks(books),
     publish: async (entries) => {
       const [stored, sent] = [entries.filter((entry) => 'list' in entry.destination), entries.flatMap(outgoing)];
       if (stored.length > 0) await books.publish(stored);
@@ -70,12 +84,41 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     readDepths: (wanted) => readDepths({ ...options, left, queues }, wanted),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     prepare: (wish) => queues.make(wish),
+    readQueueFacts: management && ((names) => readQueueFacts(management, names)),
+    contentsOf: (queue) => contentsOnRabbit(options, queue),
     openCanvases: () => new RabbitCanvases({ transport, questions: workers.questions, client, prefix }),
+    findFailure: () => transport.findFailure(),
     close: async () => {
       await workers.close();
       await transport.close();
     },
   };
+}
+
+type AnsweredByBooks = Pick<
+  OperatorBroker,
+  'rest' | 'resume' | 'setRules' | 'hasLease' | 'heldIds' | 'answerWhereKnown' | 'addressOf'
+>;
+
+/** The methods that need only Redis. Each is named, so a new method of the interface does not ask Redis unnoticed. */
+function answeredByBooks(books: AnsweredByBooks): AnsweredByBooks {
+  return {
+    rest: (podUids, forMs) => books.rest(podUids, forMs),
+    resume: (podUids) => books.resume(podUids),
+    setRules: (rules) => books.setRules(rules),
+    hasLease: (incarnation) => books.hasLease(incarnation),
+    heldIds: (podUid) => books.heldIds(podUid),
+    answerWhereKnown: books.answerWhereKnown,
+    addressOf: books.addressOf,
+  };
+}
+
+async function readQueueFacts(
+  management: ManagementOptions,
+  queues: readonly string[],
+): Promise<ReadonlyMap<string, QueueFacts>> {
+  const read = await readQueueSettings(management, queues);
+  return new Map([...read].map(([queue, settings]) => [queue, factsOf(settings)]));
 }
 
 async function find(

@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { redisScript } from '../../redis/redis-script.ts';
+import type { KeptLetters } from '../queue-contents.ts';
 import { answered } from './answered.ts';
 import { entryScript, takeEntry } from './list-contents.ts';
 import { ring } from './scripts.ts';
@@ -74,12 +75,6 @@ end
 if old > 0 then redis.call('LTRIM', KEYS[1], 0, -old - 1) end
 return before - redis.call('LLEN', KEYS[1])
 `);
-
-export interface KeptLetters {
-  readonly most: number;
-  /** Letters that died before are dropped. Undefined to keep them however old they are. */
-  readonly sinceMs: number | undefined;
-}
 
 /** Drops old dead letters of a queue, and resolves to their number. Throws `BrokerUnavailable`. */
 export async function dropOldLetters(client: Redis, list: string, { most, sinceMs }: KeptLetters): Promise<number> {

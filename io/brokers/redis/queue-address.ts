@@ -1,16 +1,10 @@
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { BrokerKeys } from '../broker-keys.ts';
+import type { QueueAddress } from '../operator-broker.ts';
 import type { OutboxEntry } from '../outbox-entry.ts';
 import type { QueueLists } from './queue-lists.ts';
 import type { PushedMessage } from './redis-broker.ts';
-
-/** The Redis lists of one priority of a queue: `list` contains the messages, `bell` wakes workers. */
-export interface QueueAddress {
-  readonly db: number;
-  readonly list: string;
-  readonly bell: string;
-}
 
 export interface RedisQueues {
   readonly db: number;

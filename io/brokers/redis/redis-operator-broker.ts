@@ -1,18 +1,18 @@
 import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
-import type { Destination } from '#core/workflow/state/destination.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { isOwnBook } from '../celery-book.ts';
-import type { OperatorBroker } from '../operator-broker.ts';
+import type { BrokerTraits, OperatorBroker } from '../operator-broker.ts';
 import { answered } from './answered.ts';
 import { CeleryHoldings } from './celery-holdings.ts';
 import { heldIds } from './held-ids.ts';
-import { addressesOf, pushedMessage, type QueueAddress } from './queue-address.ts';
+import { addressesOf, pushedMessage } from './queue-address.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readBrokerDepths } from './read-depths.ts';
 import { readdress } from './readdress.ts';
 import { RedisBroker } from './redis-broker.ts';
 import { RedisCanvases } from './redis-canvases.ts';
+import { contentsOnRedis } from './redis-contents.ts';
 import { hearShutdownNotices } from './redis-shutdown-notices.ts';
 import { answerWhereKnown } from './unknown-tasks.ts';
 import { withCelery } from './with-celery.ts';
@@ -33,12 +33,14 @@ export interface RedisOperatorBrokerOptions {
   readonly cluster?: string | undefined;
 }
 
-/** Also knows the addresses of its queues, for runs that are stored on the same server. */
-export interface RedisOperatorBroker extends OperatorBroker {
-  readonly addressOf: (destination: Destination) => QueueAddress;
-}
+export const redisTraits: BrokerTraits = {
+  name: 'Redis',
+  canListWaiting: true,
+  canWeighForCelery: true,
+  mayDropWaiting: false,
+};
 
-export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): RedisOperatorBroker {
+export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): OperatorBroker {
   const { client, db, prefix, told, openSubscriber, settleMs, cluster } = options;
   const keys = new BrokerKeys(prefix);
   const lists = new QueueLists({ client, prefix, told });
@@ -46,6 +48,7 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Redi
   const holdings = new CeleryHoldings(client, keys);
   const addressOf = addressesOf({ db, prefix, lists });
   return {
+    traits: redisTraits,
     find: (queue, ids) => broker.find(queue, ids),
     withdraw: (queue, ids) => broker.withdraw(queue, ids),
     revoke: (ids) => broker.revoke(ids),
@@ -73,9 +76,13 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Redi
     heldIds: (podUid) => heldIds(client, prefix, podUid),
     answerWhereKnown: (answers) => answerWhereKnown(client, prefix, answers),
     // A Redis list exists as soon as it has a message.
-    prepare: () => Promise.resolve(),
+    prepare: undefined,
+    readQueueFacts: undefined,
+    contentsOf: (queue) => contentsOnRedis({ client, prefix, told }, queue),
     readdress: (queue) => readdress(client, lists, queue),
     openCanvases: () => new RedisCanvases({ client, openSubscriber, db, prefix, told }),
     addressOf,
+    findFailure: () => Promise.resolve(undefined),
+    close: () => Promise.resolve(),
   };
 }

@@ -1,7 +1,7 @@
 import type { AdvanceRequest, Dispatch, Publish, Recorded } from '#core/workflow/state/advance.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import { slotWords, type Slot, type SlotWords } from '#core/workflow/state/slots.ts';
-import type { QueueAddress } from '../../brokers/redis/queue-address.ts';
+import type { QueueAddress } from '../../brokers/operator-broker.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
 
 export interface AdvancePlace {

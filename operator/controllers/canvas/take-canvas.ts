@@ -11,7 +11,6 @@ import type { DeclaredAnswer } from '#io/brokers/declared-tasks.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
-import { isNotPermitted } from '#io/redis/not-permitted.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { sentCanvasOf, workflowNameOf } from './canvas-workflow.ts';
@@ -180,7 +179,7 @@ async function declaredTasks(
   try {
     return await canvases.declaredTasks(maxAgeMs);
   } catch (error) {
-    if (!isNotPermitted(error) && !(error instanceof BrokerUnavailable && error.isForbidden)) throw error;
+    if (!(error instanceof BrokerUnavailable && error.isForbidden)) throw error;
     log.warn({ ...connection.ref, err: error }, 'Celery workers cannot be asked for the options of their tasks');
     return { options: {}, silent: 0 };
   }

@@ -7,7 +7,7 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { wireNameOf } from '../../observed/routed-queue.ts';
 
 /**
- * Makes the queues of TaskQueues in a RabbitMQ, where a message to a missing queue is lost. Each queue is made once for
+ * Makes the queues of TaskQueues in a broker that loses a message to a missing queue. Each queue is made once for
  * each connection that is opened, and again if somebody has deleted it or the TaskQueue wishes it otherwise.
  */
 export class PreparedQueues {
@@ -20,7 +20,7 @@ export class PreparedQueues {
   ): Promise<ConnectionFailure | undefined> {
     const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
     const state = connections.get(ref);
-    if (state.state !== 'Ready' || state.connection.courier === undefined) return undefined;
+    if (state.state !== 'Ready' || state.connection.broker.prepare === undefined) return undefined;
     const { connection } = state;
     const prepared = this.#prepared.get(connection) ?? new Set();
     this.#prepared.set(connection, prepared);
@@ -30,7 +30,7 @@ export class PreparedQueues {
     const wish = { queue: name, ...defined({ type, maxPriority }) };
     if (prepared.has(JSON.stringify(wish)) && isThere) return undefined;
     try {
-      await connection.broker.prepare(wish);
+      await state.connection.broker.prepare(wish);
       prepared.add(JSON.stringify(wish));
       return undefined;
     } catch (error) {

@@ -3,7 +3,7 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { rulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
-import type { ConnectionFailure, ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';
+import type { ConnectionFailure, ConnectionRef } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../depths/depth-reading.ts';
 import { isLive, isOlder, wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -24,7 +24,7 @@ export async function storeRules(
   const reading = deps.depths.get(ref);
   if (state.state !== 'Ready' || reading?.rules === undefined) return undefined;
   const all = deps.reflectors.taskQueues.list();
-  if (hasOlderNamesake(queue, { all, place: placeOf(state.connection), deps })) return undefined;
+  if (hasOlderNamesake(queue, { all, place: state.connection.rulesPlace, deps })) return undefined;
   const changes = changedRules(queue, reading, all);
   if (changes.size === 0) return undefined;
   try {
@@ -78,16 +78,10 @@ function hasOlderNamesake(
   return all.some((other) => {
     if (wireNameOf(other) !== name || !isLive(other) || !isOlder(other, queue)) return false;
     const state = deps.connections.get(refOf(other));
-    return state.state === 'Ready' && placeOf(state.connection) === place;
+    return state.state === 'Ready' && state.connection.rulesPlace === place;
   });
 }
 
 function refOf({ metadata, spec }: TaskQueue): ConnectionRef {
   return { namespace: metadata.namespace, name: spec.connection };
-}
-
-/** The Redis, the database and the prefix under which workers read the rules. */
-function placeOf({ courier, brokerRunId, resultsRunId, settings }: OpenConnection): string {
-  const { operatorBroker, keyPrefix } = settings;
-  return `${courier === undefined ? brokerRunId : resultsRunId}/${operatorBroker.db}/${keyPrefix}`;
 }

@@ -15,7 +15,7 @@ import { PreparedQueues } from './prepared-queues.ts';
 import { numbersOf } from './queue-numbers.ts';
 import { storeRules } from './queue-rules.ts';
 import { QueueStatusWriter } from './queue-status-writer.ts';
-import { RabbitFacts } from './rabbit-facts.ts';
+import { QueueFactsWatch } from './queue-facts-watch.ts';
 import { ValueStoreWatch } from './value-store-watch.ts';
 import { wakeQueues } from './wake-queues.ts';
 
@@ -30,7 +30,7 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
   const { taskQueues } = reflectors;
   const writer = new QueueStatusWriter(deps);
   const [prepared, stops] = [new PreparedQueues(), [] as (() => void)[]];
-  const [facts, stores] = [new RabbitFacts(deps), new ValueStoreWatch(deps)];
+  const [facts, stores] = [new QueueFactsWatch(deps), new ValueStoreWatch(deps)];
   const flows = new QueueFlows({
     depths,
     workersOf: (ref, { leases }) => servingWorkers(reflectors, ref, leases),
@@ -71,7 +71,11 @@ function requeueFor(stored: ConnectionFailure | 'Stored' | undefined, later: Req
 
 function statusOf(
   queue: TaskQueue,
-  deps: ControllerDeps & { readonly facts: RabbitFacts; readonly flows: QueueFlows; readonly stores: ValueStoreWatch },
+  deps: ControllerDeps & {
+    readonly facts: QueueFactsWatch;
+    readonly flows: QueueFlows;
+    readonly stores: ValueStoreWatch;
+  },
   stored: ConnectionFailure | 'Stored' | undefined,
 ): TaskQueueStatus {
   const { connections, depths, facts, flows, nowMs } = deps;
@@ -156,16 +160,18 @@ function intruderOf({ spec, metadata }: TaskQueue, { reflectors }: ControllerDep
   return intruder === undefined ? {} : { intruder: intruder.metadata.name };
 }
 
-/** The first pool of Celery workers on a RabbitMQ that serves a queue with a weight. */
+/** The first pool of Celery workers that serves a queue with a weight, on a broker where they cannot keep it. */
 function weightlessOf(
   { spec, metadata }: TaskQueue,
   state: ConnectionState,
   { reflectors }: ControllerDeps,
 ): Pick<TaskQueueFacts, 'ignoresWeight'> {
-  if ((spec.weight ?? 1) === 1 || state.state !== 'Ready' || state.connection.courier === undefined) return {};
+  if ((spec.weight ?? 1) === 1 || state.state !== 'Ready') return {};
+  const { canWeighForCelery, name: brokerName } = state.connection.broker.traits;
+  if (canWeighForCelery) return {};
   const pools = reflectors.workerPools.group(metadata.namespace).filter(isLive);
   const pool = pools.find((each) => each.spec.runtime === 'Celery' && each.spec.queues.includes(metadata.name));
-  return pool === undefined ? {} : { ignoresWeight: pool.metadata.name };
+  return pool === undefined ? {} : { ignoresWeight: { pool: pool.metadata.name, brokerName } };
 }
 
 /** Until the queue has been watched for long enough, the earlier verdict in its status holds. */

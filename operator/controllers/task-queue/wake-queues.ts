@@ -6,13 +6,17 @@ import type { QueueFlows } from '../../depths/queue-flows.ts';
 import { queuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { dropRules } from './queue-rules.ts';
-import type { RabbitFacts } from './rabbit-facts.ts';
+import type { QueueFactsWatch } from './queue-facts-watch.ts';
 import type { ValueStoreWatch } from './value-store-watch.ts';
 
 /** Has TaskQueues looked at whenever something may have changed for them. Returns functions that end this. */
 export function wakeQueues(
   running: RunningController,
-  deps: ControllerDeps & { readonly facts: RabbitFacts; readonly flows: QueueFlows; readonly stores: ValueStoreWatch },
+  deps: ControllerDeps & {
+    readonly facts: QueueFactsWatch;
+    readonly flows: QueueFlows;
+    readonly stores: ValueStoreWatch;
+  },
 ): readonly (() => void)[] {
   const { reflectors, connections, depths, stalled, facts, flows, stores } = deps;
   return [

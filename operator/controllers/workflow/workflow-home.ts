@@ -53,7 +53,8 @@ function homeError(name: string, state: ConnectionState): HomeError | undefined 
 /** Why a run cannot be stored on its connection, or cannot send tasks there. */
 export function sendingError(name: string, state: ConnectionState): HomeError | undefined {
   const failure = failureOf(state);
-  const isOther = state.state === 'Ready' && state.refusal?.isHome === false && state.refusal.isOfCourier !== true;
+  const isOther =
+    state.state === 'Ready' && state.refusal?.isHome === false && state.refusal.isReportedByBroker !== true;
   if (failure === undefined || isOther) return undefined;
   return { reason: 'ConnectionNotReady', message: `connection ${name}: ${failure.message}` };
 }

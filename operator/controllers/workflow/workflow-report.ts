@@ -46,7 +46,7 @@ export function runStatus(
 
 /**
  * What is wrong with the home, as its connection reports it. The driver would notice it only with its next write, which may
- * be much later. A RabbitMQ that is away does not stop what runs already.
+ * be much later. A broker that is away does not stop what runs already.
  */
 function troubleOfHome({ metadata, status }: Workflow, { connections }: RunReportDeps): RunReport['error'] {
   const name = status?.home?.connection;

@@ -3,7 +3,6 @@ import { backlogColumns, showBacklog, type Backlog } from '#core/queue-contents/
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { backlogSchema } from '#core/resources/queue-contents/backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { countMessages, dropMessages } from '#io/brokers/redis/queue-backlog.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { OpenQueue, QueueDoor } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
@@ -45,9 +44,8 @@ export class Backlogs implements ServedResource<Backlog> {
   async remove(ref: ObjectRef): Promise<boolean> {
     const taskQueue = await this.#door.find(ref.namespace, ref.name);
     if (taskQueue === undefined) return false;
-    const { connection, lists, wireName } = await this.#open(taskQueue);
-    await connection.courier?.purge(wireName);
-    await dropMessages(connection.brokerClient, await lists.filledListsOf(wireName));
+    const { contents } = await this.#open(taskQueue);
+    await contents.waiting.purge();
     return true;
   }
 
@@ -58,13 +56,7 @@ export class Backlogs implements ServedResource<Backlog> {
   }
 }
 
-async function count(taskQueue: TaskQueue, { connection, keys, lists, wireName }: OpenQueue): Promise<Backlog> {
-  const { brokerClient: client, courier } = connection;
-  const [inRedis, inRabbit, dead] = await Promise.all([
-    lists.filledListsOf(wireName).then((filled) => countMessages(client, filled)),
-    courier?.waiting([wireName]),
-    countMessages(client, [keys.dead(wireName)]),
-  ]);
-  const waiting = inRedis + (inRabbit?.get(wireName) ?? 0);
+async function count(taskQueue: TaskQueue, { contents, wireName }: OpenQueue): Promise<Backlog> {
+  const [waiting, dead] = await Promise.all([contents.waiting.count(), contents.dead.count()]);
   return showBacklog(taskQueue, { queueName: wireName, waiting, dead });
 }

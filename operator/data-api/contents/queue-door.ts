@@ -1,9 +1,8 @@
 import type { Log } from '#core/base/log.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
-import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
+import type { QueueContents } from '#io/brokers/queue-contents.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
@@ -21,8 +20,7 @@ export interface OpenQueue {
   /** The queue's name on the wire. */
   readonly wireName: string;
   readonly connection: OpenConnection;
-  readonly keys: BrokerKeys;
-  readonly lists: QueueLists;
+  readonly contents: QueueContents;
 }
 
 export interface QueueDoorOptions {
@@ -84,14 +82,8 @@ export class QueueDoor {
     const opened = await this.connect(ref);
     if (!opened.ok) return fail(`TaskQueue ${name}: ${opened.error}`);
     const connection = opened.value;
-    const { keyPrefix: prefix, priorityLists: told } = connection.settings;
-    const client = connection.brokerClient;
-    const lists = new QueueLists({ client, prefix, told });
-    return ok({
-      ...{ namespace, name, connection, lists },
-      wireName: spec.queueName ?? name,
-      keys: new BrokerKeys(prefix),
-    });
+    const wireName = spec.queueName ?? name;
+    return ok({ namespace, name, wireName, connection, contents: connection.broker.contentsOf(wireName) });
   }
 
   /**

@@ -1,31 +1,29 @@
 import { queuedTaskColumns, showQueuedTask, type QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { queuedTaskSchema } from '#core/resources/queue-contents/queued-task.ts';
-import { dropEntry } from '#io/brokers/redis/list-contents.ts';
-import { countMessages } from '#io/brokers/redis/queue-backlog.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { ContentsOptions } from './dead-letters.ts';
-import { findEntryOf, type FoundEntry, type ListsOf } from './find-entry-of.ts';
-import { pageOfLists, type ListedKind } from './page-of-lists.ts';
+import { findEntryOf, type FoundEntry } from './find-entry-of.ts';
+import { pageOfEntries, type ListedKind } from './page-of-entries.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 import { alone, inList } from './shown-arguments.ts';
 
 /** A queue may hold millions. People want to see what comes next. */
 const MOST_OF_QUEUE = 500;
 
-const listsOf: ListsOf = ({ lists, wireName }) => lists.filledListsOf(wireName);
-
 const listed: ListedKind<QueuedTask> = {
-  listsOf,
+  among: 'waiting',
   show: (entry, { namespace, name }, position) => showQueuedTask(entry, { namespace, queue: name, position }, inList),
   fieldsOf: ({ queue, task, taskId }) => ({ queue, task, taskId }),
   mostOfQueue: MOST_OF_QUEUE,
-  notesOn: async (queue) => {
-    const { connection, name } = queue;
-    if (connection.courier !== undefined) {
-      return [`TaskQueue ${name}: RabbitMQ shows nobody the messages that wait; kubectl get backlogs counts them`];
+  notesOn: async ({ name, connection, contents }) => {
+    const { traits } = connection.broker;
+    if (!traits.canListWaiting) {
+      return [
+        `TaskQueue ${name}: ${traits.name} shows nobody the messages that wait; kubectl get backlogs counts them`,
+      ];
     }
-    const waiting = await countMessages(connection.brokerClient, await listsOf(queue));
+    const waiting = await contents.waiting.count();
     const way = `kubectl delete backlog ${name} drops all`;
     return waiting <= MOST_OF_QUEUE
       ? []
@@ -50,19 +48,19 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
 
   async list(selection: Selection): Promise<Page<QueuedTask>> {
     const { door, workflows } = this.#options;
-    const page = await pageOfLists(door, selection, listed);
+    const page = await pageOfEntries(door, selection, listed);
     return { ...page, items: await workflows.nameIn(page.items) };
   }
 
   async get(ref: ObjectRef): Promise<QueuedTask | undefined> {
-    const found = await findEntryOf(this.#options, ref, listsOf);
+    const found = await findEntryOf(this.#options, ref, 'waiting');
     if (found === undefined) return undefined;
     const [task] = await this.#options.workflows.nameIn([show(found)]);
     return task;
   }
 
   async remove(ref: ObjectRef): Promise<boolean> {
-    const found = await findEntryOf(this.#options, ref, listsOf);
+    const found = await findEntryOf(this.#options, ref, 'waiting');
     if (found === undefined) return false;
     const task = show(found);
     const [{ workflow } = task] = await this.#options.workflows.nameIn([task]);
@@ -74,7 +72,7 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
         `it belongs to Workflow ${workflow}, which would send it again: cancel that, with ${way}`,
       );
     }
-    const wasThere = await dropEntry(found.queue.connection.brokerClient, found.list, found.entry.mark);
+    const wasThere = await found.remove();
     this.#options.gone.add(ref);
     return wasThere;
   }

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { factsOf } from '#io/brokers/rabbitmq/queue-settings.ts';
 import { judgeMessagesKept } from '#operator/conditions/messages-kept.ts';
 
+const mq = { connection: 'mq', brokerName: 'RabbitMQ' };
 const quorum = { 'x-queue-type': 'quorum' };
 
 test.each([
@@ -32,18 +34,19 @@ test.each([
     says: 'is deleted with its messages when no worker asks for them for 5 ms',
   },
 ])('with the arguments $args and the policy $policy: $reason', ({ args, policy, reason, says }) => {
-  const facts = { arguments: args, policySettings: policy, policy: 'lim' };
-  const verdict = judgeMessagesKept('jobs', { state: 'Known', facts }, 'arpeggio');
+  const facts = factsOf({ arguments: args, policySettings: policy, policy: 'lim' });
+  const verdict = judgeMessagesKept('jobs', { state: 'Known', facts }, mq);
   expect([verdict.reason, verdict.status]).toEqual([reason, reason === 'Kept' ? 'True' : 'False']);
   expect(verdict.message).toContain(says);
 });
 
 test('what is not known is said to be unknown, with the way out', () => {
-  expect(judgeMessagesKept('jobs', { state: 'NotAsked' }, 'mq')).toMatchObject({
+  expect(judgeMessagesKept('jobs', { state: 'NotAsked' }, mq)).toMatchObject({
     status: 'Unknown',
-    message: expect.stringContaining('name its management API in the key management of connection mq') as string,
+    message:
+      'whether RabbitMQ drops messages of jobs is not known: name its management API in the key management of connection mq',
   });
-  const away = judgeMessagesKept('jobs', { state: 'Unavailable', message: 'it is away' }, 'mq');
+  const away = judgeMessagesKept('jobs', { state: 'Unavailable', message: 'it is away' }, mq);
   expect(away).toMatchObject({ status: 'Unknown', reason: 'ManagementUnavailable' });
   expect(away.message).toContain('it is away');
 });

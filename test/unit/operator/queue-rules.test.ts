@@ -34,8 +34,7 @@ test('namespaces that share a broker do not remove the rules of each other', asy
     written.push(...rules);
     return Promise.resolve();
   };
-  const settings = { operatorBroker: { db: 0 }, keyPrefix: '' };
-  const connection = { brokerRunId: 'r', settings, broker: { setRules } };
+  const connection = { rulesPlace: 'r', broker: { setRules } };
   const deps = {
     connections: { get: () => ({ state: 'Ready', connection }) },
     depths: { get: () => stored({ mail: '0 2 0' }) },

@@ -39,7 +39,7 @@ test('a queue whose weight a pool cannot keep names the pool', () => {
   const message = judgeTaskQueueReady({
     ...facts,
     isUnserved: false,
-    ignoresWeight: 'python',
+    ignoresWeight: { pool: 'python', brokerName: 'RabbitMQ' },
     priorityLists: [],
   })?.message;
   expect(message).toMatch(/; weight has no effect in WorkerPool python: Celery takes from all queues of a RabbitMQ$/);

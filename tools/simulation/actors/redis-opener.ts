@@ -1,5 +1,6 @@
 import { fail, ok } from '#core/base/result.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
+import { redisTraits } from '#io/brokers/redis/redis-operator-broker.ts';
 import type { OpenConnection } from '#operator/connections/connection-state.ts';
 import type { openConnection } from '#operator/connections/open-connection.ts';
 import type { Actor } from '../kernel/actor.ts';
@@ -17,6 +18,12 @@ export interface RedisOpenerOptions {
   readonly brokerOver?: (() => Partial<OperatorBroker>) | undefined;
 }
 
+const everyRedis: Partial<OperatorBroker> = {
+  traits: redisTraits,
+  findFailure: () => Promise.resolve(undefined),
+  close: () => Promise.resolve(),
+};
+
 /** Opens what a connection Secret names: clients of simulated Redis that break when it goes away. */
 export class RedisOpener {
   readonly #options: RedisOpenerOptions;
@@ -31,8 +38,15 @@ export class RedisOpener {
     const { home, broker, brokerOver } = this.#options;
     try {
       const [results, queues] = await Promise.all([this.#connect(home), this.#connect(broker)]);
-      const servers = { brokerRunId: queues.runId, resultsRunId: results.runId };
-      const connection = { ref, settings, version, broker: brokerOver?.() ?? {}, brokerClient: queues, results };
+      const servers = { brokerRunId: queues.runId, rulesPlace: queues.runId, resultsRunId: results.runId };
+      const connection = {
+        ref,
+        settings,
+        version,
+        broker: { ...everyRedis, ...brokerOver?.() },
+        brokerClient: queues,
+        results,
+      };
       return ok({ ...connection, ...servers } as unknown as OpenConnection);
     } catch {
       return fail({ reason: 'BrokerUnreachable', message: 'broker: there is no answer' });

@@ -10,8 +10,8 @@ import type { ControllerDeps } from '../controller-deps.ts';
 
 type Deps = Pick<ControllerDeps, 'connections' | 'depths' | 'reflectors' | 'timers'>;
 
-/** What TaskQueues show of the management API of their RabbitMQ. */
-export class RabbitFacts {
+/** What TaskQueues show of the facts that their broker tells (`readQueueFacts`). */
+export class QueueFactsWatch {
   readonly #deps: Deps;
   #poller: QueueFactsPoller | undefined;
   /** By connection and queue: the messages of workers that are in no WorkerPool. */
@@ -36,15 +36,16 @@ export class RabbitFacts {
     return () => poller.close();
   }
 
-  /** The condition MessagesKept. Undefined if the broker is a Redis or not known, or there is no answer yet. */
+  /** The condition MessagesKept. Undefined if the broker never drops messages or is not known, or there is no answer yet. */
   judge(queue: TaskQueue): Verdict | undefined {
     const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
     const state = this.#deps.connections.get(ref);
-    if (state.state !== 'Ready' || state.connection.courier === undefined) return undefined;
+    if (state.state !== 'Ready' || !state.connection.broker.traits.mayDropWaiting) return undefined;
+    const { traits, readQueueFacts } = state.connection.broker;
     const queueName = wireNameOf(queue);
     const judge = (known: Parameters<typeof judgeMessagesKept>[1]): Verdict =>
-      judgeMessagesKept(queueName, known, ref.name);
-    if (state.connection.courier.readQueueFacts === undefined) return judge({ state: 'NotAsked' });
+      judgeMessagesKept(queueName, known, { connection: ref.name, brokerName: traits.name });
+    if (readQueueFacts === undefined) return judge({ state: 'NotAsked' });
     const reading = this.#poller?.get(ref);
     if (reading === undefined) return undefined;
     if ('unavailable' in reading) return judge({ state: 'Unavailable', message: reading.unavailable });
@@ -52,10 +53,10 @@ export class RabbitFacts {
     return facts === undefined ? undefined : judge({ state: 'Known', facts });
   }
 
-  /** The conditions in the queue's status, without the one about RabbitMQ if the broker is a Redis by now. */
+  /** The conditions in the queue's status, without MessagesKept if its broker is now one that never drops messages. */
   withoutOutdated({ metadata, spec, status }: TaskQueue): readonly Condition[] {
     const state = this.#deps.connections.get({ namespace: metadata.namespace, name: spec.connection });
-    const isOutdated = state.state === 'Ready' && state.connection.courier === undefined;
+    const isOutdated = state.state === 'Ready' && !state.connection.broker.traits.mayDropWaiting;
     return (status?.conditions ?? []).filter(({ type }) => !isOutdated || type !== 'MessagesKept');
   }
 

@@ -2,16 +2,14 @@ import type { ApiObject } from '#core/queue-contents/api-object.ts';
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import { isSelected, type Requirement } from '#core/queue-contents/selector.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { answered } from '#io/brokers/redis/answered.ts';
-import { readEntries } from '#io/brokers/redis/list-contents.ts';
+import type { PlacedEntry, QueueContents } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
-import type { ListsOf } from './find-entry-of.ts';
 import type { OpenQueue, QueueDoor } from './queue-door.ts';
 import type { Page, Selection } from './served-resource.ts';
 
-/** How objects are made from the entries of a queue's Redis lists. */
+/** How objects are made from the entries of a queue. */
 export interface ListedKind<Item> {
-  readonly listsOf: ListsOf;
+  readonly among: keyof QueueContents;
   /** `position` counts the entries of the queue from 1. */
   readonly show: (entry: ListEntry, queue: OpenQueue, position: number) => Item;
   /** The fields that a `fieldSelector` may name, beside the name and the namespace. */
@@ -29,8 +27,8 @@ interface Place {
   readonly mark: string;
 }
 
-/** Lists what lies in the Redis lists of TaskQueues: queue by queue, and in each list the oldest first. */
-export async function pageOfLists<Item extends ApiObject>(
+/** Lists what lies in TaskQueues, queue by queue. */
+export async function pageOfEntries<Item extends ApiObject>(
   door: QueueDoor,
   selection: Selection,
   kind: ListedKind<Item>,
@@ -55,7 +53,7 @@ async function collect<Item extends ApiObject>(
   { queue, start }: { readonly queue: OpenQueue; readonly start: number },
   { kind, selection }: { readonly kind: ListedKind<Item>; readonly selection: Selection },
 ): Promise<Omit<Place, 'queue'> | undefined> {
-  for await (const [entry, passed] of entriesOf(queue, kind, start)) {
+  for await (const { entry, position: passed } of entriesOf(queue, kind, start)) {
     const item = kind.show(entry, queue, passed);
     if (!isWanted(item, kind, selection)) continue;
     items.push(item);
@@ -65,34 +63,21 @@ async function collect<Item extends ApiObject>(
 }
 
 /** The entries of a queue, each with its position. Begins after the first `start`. */
-async function* entriesOf<Item>(
-  queue: OpenQueue,
-  { listsOf, mostOfQueue = Infinity }: ListedKind<Item>,
+function entriesOf<Item>(
+  { contents }: OpenQueue,
+  { among, mostOfQueue }: ListedKind<Item>,
   start: number,
-): AsyncGenerator<readonly [ListEntry, number]> {
-  const client = queue.connection.brokerClient;
-  let before = 0;
-  for (const list of await listsOf(queue)) {
-    const length = await answered(client.llen(list));
-    for (let passed = Math.min(length, Math.max(0, start - before)); ;) {
-      const most = mostOfQueue - before - passed;
-      const entries = most > 0 ? await readEntries(client, list, { passed, most }) : [];
-      for (const entry of entries) yield [entry, before + (passed += 1)];
-      if (entries.length === 0) {
-        before += passed;
-        break;
-      }
-    }
-  }
+): AsyncIterable<PlacedEntry> {
+  return contents[among].read({ start, last: mostOfQueue });
 }
 
 /**
- * How many entries to skip on the next page. The lists may have become shorter since: then the last entry that was shown
+ * How many entries to skip on the next page. The queue may have become shorter since: then the last entry that was shown
  * is looked for. If it is gone too, the queue is shown from its beginning: twice is better than never.
  */
 async function resume<Item>(queue: OpenQueue, kind: ListedKind<Item>, { passed, mark }: Place): Promise<number> {
   for (const start of [Math.max(0, passed - 1), 0]) {
-    for await (const [entry, position] of entriesOf(queue, kind, start)) {
+    for await (const { entry, position } of entriesOf(queue, kind, start)) {
       if (entry.mark === mark) return position;
       if (position >= passed) break;
     }

@@ -1,0 +1,54 @@
+import type { ListEntry } from '#core/queue-contents/list-entry.ts';
+
+/** What lies in one queue, for people who look at it or clear it. Methods throw `BrokerUnavailable` and nothing else. */
+export interface QueueContents {
+  readonly waiting: WaitingMessages;
+  readonly dead: DeadLetterEntries;
+}
+
+/** Entries of a queue in a fixed order: the most urgent first, and of these the oldest. */
+export interface QueueEntries {
+  count(): Promise<number>;
+  /** Skips the first `start` entries, and ends at position `last` at the latest. Default: all entries. */
+  read(range?: EntryRange): AsyncIterable<PlacedEntry>;
+  /** Finds an entry by its `mark`. */
+  find(mark: string): Promise<RemovableEntry | undefined>;
+}
+
+export interface EntryRange {
+  readonly start?: number;
+  readonly last?: number | undefined;
+}
+
+export interface PlacedEntry {
+  readonly entry: ListEntry;
+  /** Counts from 1. */
+  readonly position: number;
+}
+
+export interface RemovableEntry extends PlacedEntry {
+  /** Resolves to whether the entry was still there. */
+  readonly remove: () => Promise<boolean>;
+}
+
+/** `count` and `purge` cover all waiting messages. `read` and `find` do so only with `BrokerTraits.canListWaiting`. */
+export interface WaitingMessages extends QueueEntries {
+  /** Drops all waiting messages. Claimed messages and dead letters stay. */
+  purge(): Promise<void>;
+}
+
+export interface DeadLetterEntries extends QueueEntries {
+  /**
+   * Removes a letter and sends its message to the queue again. `priority` is the one in the message. Resolves to whether
+   * the letter was still there.
+   */
+  sendAgain(mark: string, priority: number): Promise<boolean>;
+  /** Drops the letters that are not to be kept, and resolves to their number. */
+  dropOld(kept: KeptLetters): Promise<number>;
+}
+
+export interface KeptLetters {
+  readonly most: number;
+  /** Letters that died before are dropped. Undefined to keep them however old they are. */
+  readonly sinceMs: number | undefined;
+}

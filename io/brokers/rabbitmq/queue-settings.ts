@@ -1,0 +1,93 @@
+import type { QueueFacts, QueueLoss } from '#core/resources/queue-facts.ts';
+import type { MessagesKeptReason } from '#core/resources/reasons.ts';
+
+/** What only the management API tells about a queue. */
+export interface QueueSettings {
+  /** As in `x-max-length` of the queue's declaration. */
+  readonly arguments: Readonly<Record<string, unknown>>;
+  /** The name of the policy that holds for it. */
+  readonly policy?: string;
+  /** The same settings by policy, without `x-`. */
+  readonly policySettings: Readonly<Record<string, unknown>>;
+  readonly ready?: number;
+  /** Messages that any worker has taken and not acknowledged. */
+  readonly unacknowledged?: number;
+}
+
+/** What the settings of a queue mean for its messages. */
+export function factsOf(settings: QueueSettings): QueueFacts {
+  return { loss: lossOf(settings), unacknowledged: settings.unacknowledged };
+}
+
+function lossOf(settings: QueueSettings): QueueLoss | undefined {
+  const loss = losses.find(({ setting }) => find(settings, setting) !== undefined && !isHarmless(settings, setting));
+  if (loss === undefined) return undefined;
+  const { value, policy } = find(settings, loss.setting) ?? { value: 0 };
+  const where = policy === undefined ? `the queue's argument x-${loss.setting}` : `${loss.setting} of ${policy}`;
+  const says = `${loss.says(value)}, and their tasks never run (${where}): ${loss.wayOut(settings, policy)}`;
+  return { reason: loss.reason, says };
+}
+
+interface Loss {
+  readonly setting: string;
+  readonly reason: MessagesKeptReason;
+  readonly says: (value: unknown) => string;
+  readonly wayOut: (settings: QueueSettings, policy: string | undefined) => string;
+}
+
+const anew = 'delete the queue when it is empty, and the operator makes it without that';
+const remove = (_settings: QueueSettings, policy: string | undefined): string =>
+  policy === undefined ? anew : 'remove it there';
+
+const losses: readonly Loss[] = [
+  {
+    setting: 'max-length',
+    reason: 'OldestDropped',
+    says: (value) => `drops its oldest messages when more than ${String(value)} wait`,
+    wayOut: keepOldest,
+  },
+  {
+    setting: 'max-length-bytes',
+    reason: 'OldestDropped',
+    says: (value) => `drops its oldest messages when they have more than ${String(value)} bytes`,
+    wayOut: keepOldest,
+  },
+  {
+    setting: 'message-ttl',
+    reason: 'MessagesExpire',
+    says: (value) => `drops messages that wait for more than ${String(value)} ms`,
+    wayOut: remove,
+  },
+  {
+    setting: 'expires',
+    reason: 'QueueExpires',
+    says: (value) => `is deleted with its messages when no worker asks for them for ${String(value)} ms`,
+    wayOut: remove,
+  },
+];
+
+function keepOldest(settings: QueueSettings): string {
+  if (settings.arguments['x-overflow'] !== undefined) return anew;
+  const where = settings.policy === undefined ? 'a policy for the queue' : `the policy ${settings.policy}`;
+  return `set overflow to reject-publish in ${where}`;
+}
+
+/** A setting is an argument of the queue, or comes from a policy. */
+function find({ arguments: args, policySettings, policy }: QueueSettings, setting: string): Found | undefined {
+  if (args[`x-${setting}`] !== undefined) return { value: args[`x-${setting}`] };
+  const value = policySettings[setting];
+  return value === undefined
+    ? undefined
+    : { value, policy: policy === undefined ? 'an operator policy' : `policy ${policy}` };
+}
+
+interface Found {
+  readonly value: unknown;
+  readonly policy?: string;
+}
+
+/** A full queue that refuses messages loses none: whoever sends them tries again. */
+function isHarmless(settings: QueueSettings, setting: string): boolean {
+  const overflow = find(settings, 'overflow')?.value ?? 'drop-head';
+  return setting.startsWith('max-length') && overflow !== 'drop-head';
+}

@@ -1,0 +1,42 @@
+import type { Redis } from 'ioredis';
+import { BrokerKeys } from '../broker-keys.ts';
+import type { OperatorBroker } from '../operator-broker.ts';
+import type { QueueContents } from '../queue-contents.ts';
+import { deadLettersIn } from '../redis/redis-contents.ts';
+import type { AmqpTransport } from './amqp-transport.ts';
+
+export interface RabbitContentsPorts {
+  readonly transport: Pick<AmqpTransport, 'waiting' | 'purge'>;
+  readonly books: Pick<OperatorBroker, 'contentsOf'>;
+  /** The Redis of the books. */
+  readonly client: Redis;
+  readonly prefix: string;
+}
+
+/**
+ * What lies in a queue of RabbitMQ. Messages that workers returned wait in Redis, and only those can be read. Dead letters
+ * are in Redis.
+ */
+export function contentsOnRabbit(
+  { transport, books, client, prefix }: RabbitContentsPorts,
+  queue: string,
+): QueueContents {
+  const keys = new BrokerKeys(prefix);
+  const { waiting: returned } = books.contentsOf(queue);
+  return {
+    waiting: {
+      count: async () => {
+        const [inRedis, inRabbit] = await Promise.all([returned.count(), transport.waiting([queue])]);
+        return inRedis + (inRabbit.get(queue) ?? 0);
+      },
+      read: (range) => returned.read(range),
+      find: (mark) => returned.find(mark),
+      purge: async () => {
+        await transport.purge(queue);
+        await returned.purge();
+      },
+    },
+    // The leading operator sends the list `back` to RabbitMQ (`LeftMessages`).
+    dead: deadLettersIn(client, keys.dead(queue), () => ({ list: keys.back, bell: undefined })),
+  };
+}

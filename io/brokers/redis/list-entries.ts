@@ -1,0 +1,46 @@
+import type { Redis } from 'ioredis';
+import type { EntryRange, PlacedEntry, QueueEntries, RemovableEntry } from '../queue-contents.ts';
+import { answered } from './answered.ts';
+import { dropEntry, findEntry, readEntries } from './list-contents.ts';
+import { countMessages } from './queue-backlog.ts';
+
+/** The entries of several Redis lists as one sequence. `listsOf` names the lists anew for each call. */
+export function entriesOfLists(client: Redis, listsOf: () => Promise<readonly string[]>): QueueEntries {
+  return {
+    count: async () => countMessages(client, await listsOf()),
+    async *read(range = {}) {
+      yield* readLists(client, await listsOf(), range);
+    },
+    find: async (mark) => findInLists(client, await listsOf(), mark),
+  };
+}
+
+async function* readLists(
+  client: Redis,
+  lists: readonly string[],
+  { start = 0, last = Infinity }: EntryRange,
+): AsyncGenerator<PlacedEntry> {
+  let before = 0;
+  for (const list of lists) {
+    const length = await answered(client.llen(list));
+    for (let passed = Math.min(length, Math.max(0, start - before)); ;) {
+      const most = last - before - passed;
+      const entries = most > 0 ? await readEntries(client, list, { passed, most }) : [];
+      for (const entry of entries) yield { entry, position: before + (passed += 1) };
+      if (entries.length === 0) {
+        before += passed;
+        break;
+      }
+    }
+  }
+}
+
+async function findInLists(client: Redis, lists: readonly string[], mark: string): Promise<RemovableEntry | undefined> {
+  let before = 0;
+  for (const list of lists) {
+    const { entry, count } = await findEntry(client, list, mark);
+    if (entry !== undefined) return { entry, position: before + count, remove: () => dropEntry(client, list, mark) };
+    before += count;
+  }
+  return undefined;
+}

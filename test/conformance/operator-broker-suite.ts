@@ -1,0 +1,183 @@
+import type { Redis } from 'ioredis';
+import { afterAll, describe, expect, test } from 'vitest';
+import { parseConnection } from '#core/connection/connection.ts';
+import { letterIn } from '#core/queue-contents/list-entry.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { messageId } from '#io/brokers/message-text.ts';
+import { openOperatorBroker, type OpenBroker } from '#io/brokers/open.ts';
+import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
+import type { EntryRange, QueueEntries } from '#io/brokers/queue-contents.ts';
+import { amqpMessage } from '../support/amqp-messages.ts';
+
+export interface OperatorBrokerUnderTest {
+  /** The data of a connection Secret that names the broker. */
+  readonly secret: () => Readonly<Record<string, string>>;
+  /** Opens a client of the Redis in that Secret. */
+  readonly client: () => Redis;
+  /** The key of the Secret that sets the prefix of the broker's keys in Redis. */
+  readonly prefixKey: 'keyPrefix' | 'resultKeyPrefix';
+  readonly traits: BrokerTraits;
+}
+
+let last = 0;
+
+async function textsOf(entries: QueueEntries, range?: EntryRange): Promise<readonly (readonly [number, string])[]> {
+  const texts: (readonly [number, string])[] = [];
+  for await (const { position, entry } of entries.read(range)) texts.push([position, entry.head]);
+  return texts;
+}
+
+async function markOf(entries: QueueEntries, position: number): Promise<string> {
+  for await (const { entry } of entries.read({ start: position - 1 })) return entry.mark;
+  throw new Error(`there is no entry ${position}`);
+}
+
+/** What every broker promises the operator, opened as the operator opens it. */
+export function operatorBrokerSuite({ secret, client: openClient, prefixKey, traits }: OperatorBrokerUnderTest): void {
+  const opened: OpenBroker[] = [];
+  afterAll(() => Promise.all(opened.map(({ broker }) => broker.close())));
+
+  async function open(more: Readonly<Record<string, string>> = {}, runId = 'one') {
+    const settings = parseConnection({ ...secret(), ...more });
+    if (!settings.ok) throw new Error(settings.error.message);
+    const [client, prefix] = [openClient(), settings.value.keyPrefix];
+    const redis = { client, db: 0, prefix, runId, openSubscriber: openClient };
+    const result = await openOperatorBroker(settings.value, redis);
+    if (!result.ok) throw new Error(result.error.message);
+    opened.push(result.value);
+    return { ...result.value, client, keys: new BrokerKeys(prefix) };
+  }
+
+  /** A new queue with these messages, each an id and the priority that a Workflow gives it. */
+  async function queueOf(...messages: readonly (readonly [string, number?])[]) {
+    const { broker, client, keys } = await open();
+    const queue = `contents${(last += 1)}`;
+    await broker.prepare?.({ queue });
+    await broker.publish(
+      messages.map(([id, priority]) => ({
+        destination: { broker: 'arpeggio', queue, priority, isForCelery: false },
+        message: amqpMessage(queue, id).text,
+      })),
+    );
+    const bury = (id: string, at = new Date()): Promise<number> => {
+      const letter = { reason: 'Poison', message: id, at: at.toISOString(), text: amqpMessage(queue, id).text };
+      return client.lpush(keys.dead(queue), JSON.stringify(letter));
+    };
+    return { broker, client, keys, queue, bury, ...broker.contentsOf(queue) };
+  }
+
+  describe('waiting messages', () => {
+    test('are counted over all priorities, with those that a worker returned', async () => {
+      const { waiting, client, keys, queue } = await queueOf(['a'], ['b', 9], ['c', 1]);
+      await client.rpush(keys.list(queue), amqpMessage(queue, 'returned').text);
+      expect(await waiting.count()).toBe(4);
+    });
+
+    test('are all gone after a purge, while dead letters and other queues stay', async () => {
+      const { waiting, dead, bury, client, keys, queue } = await queueOf(['a'], ['b', 9]);
+      const other = await queueOf(['c']);
+      await client.rpush(keys.list(queue), amqpMessage(queue, 'returned').text);
+      await bury('dead');
+      await waiting.purge();
+      expect([await waiting.count(), await dead.count(), await other.waiting.count()]).toEqual([0, 1, 1]);
+    });
+
+    test('are none in a queue that does not exist', async () => {
+      const { waiting } = (await open()).broker.contentsOf('nobody-made-it');
+      await waiting.purge();
+      expect([await waiting.count(), await textsOf(waiting), await waiting.find('0')]).toEqual([0, [], undefined]);
+    });
+
+    test('can be read exactly if the broker says so, the most urgent first', async () => {
+      const { broker, waiting } = await queueOf(['a', 0], ['b', 9], ['c', 0], ['d', 9]);
+      const idsIn = async (range?: EntryRange): Promise<string> =>
+        (await textsOf(waiting, range)).map(([position, text]) => `${position}${messageId(text)}`).join(' ');
+      expect([await idsIn(), await idsIn({ start: 1, last: 3 })]).toEqual(
+        broker.traits.canListWaiting ? ['1b 2d 3a 4c', '2d 3a'] : ['', ''],
+      );
+    });
+
+    test.runIf(traits.canListWaiting)('are found by their mark, and removed once', async () => {
+      const { waiting } = await queueOf(['a', 0], ['b', 9], ['c', 0]);
+      const found = (await waiting.find(await markOf(waiting, 3)))!;
+      expect([found.position, messageId(found.entry.head)]).toEqual([3, 'c']);
+      expect([await found.remove(), await found.remove()]).toEqual([true, false]);
+      expect((await textsOf(waiting)).map(([, text]) => messageId(text))).toEqual(['b', 'a']);
+    });
+  });
+
+  describe('dead letters', () => {
+    test('are counted, found by their mark with the oldest first, and removed once', async () => {
+      const { dead, bury } = await queueOf();
+      for (const id of ['a', 'b', 'c']) await bury(id);
+      const mark = await markOf(dead, 1);
+      const found = (await dead.find(mark))!;
+      expect([await dead.count(), found.position, letterIn(found.entry).message]).toEqual([3, 1, 'a']);
+      expect([await found.remove(), await found.remove()]).toEqual([true, false]);
+      expect([await dead.count(), await dead.find(mark)]).toEqual([2, undefined]);
+    });
+
+    test('are sent again once, to where Celery workers get them too', async () => {
+      const { broker, queue, waiting, dead, bury } = await queueOf();
+      await bury('a');
+      const mark = await markOf(dead, 1);
+      expect([await dead.sendAgain(mark, 0), await dead.sendAgain(mark, 0)]).toEqual([true, false]);
+      const wanted = { queues: [queue], podUids: [] };
+      await broker.readDepths(wanted);
+      await expect.poll(() => waiting.count()).toBe(1);
+      expect([await dead.count(), (await broker.readDepths(wanted)).unread]).toEqual([0, new Set()]);
+    });
+
+    test('are dropped when they are too many or too old', async () => {
+      const { dead, bury } = await queueOf();
+      for (const day of [1, 2, 3, 4]) await bury(`day ${day}`, new Date(Date.UTC(2026, 0, day)));
+      expect(await dead.dropOld({ most: 3, sinceMs: undefined })).toBe(1);
+      expect(await dead.dropOld({ most: 3, sinceMs: Date.UTC(2026, 0, 4) })).toBe(2);
+      expect(letterIn((await dead.find(await markOf(dead, 1)))!.entry).message).toBe('day 4');
+    });
+  });
+
+  test('says how it differs, and that it works', async () => {
+    const { broker } = await open();
+    expect([broker.traits, await broker.findFailure()]).toEqual([traits, undefined]);
+  });
+
+  test('has prepare exactly if it does not know a queue that nobody made', async () => {
+    const { broker } = await open();
+    const count = async () => (await broker.readDepths({ queues: ['unmade'], podUids: [] })).waiting.get('unmade');
+    expect(await count()).toBe(broker.prepare === undefined ? 0 : undefined);
+    await broker.prepare?.({ queue: 'unmade' });
+    expect(await count()).toBe(0);
+  });
+
+  test.runIf(traits.mayDropWaiting)('tells that a queue which it made drops nothing', async () => {
+    const { broker, queue } = await queueOf();
+    const read = async () => [...(await broker.readQueueFacts!([queue, 'missing']))];
+    await expect.poll(read).toMatchObject([[queue, { loss: undefined }]]);
+  });
+
+  test('keeps rules and resting pods, and knows leases', async () => {
+    const { broker, client, keys, queue } = await queueOf();
+    const read = () => broker.readDepths({ queues: [queue], podUids: ['pod'] });
+    await broker.setRules(new Map([[queue, { maxInFlight: 2 }]]));
+    await broker.rest(['pod'], 600_000);
+    const { rules, resting } = await read();
+    expect([rules.get(queue)?.text, [...resting.keys()]]).toEqual(['0 2 0', ['pod']]);
+    await broker.resume(['pod']);
+    expect((await read()).resting.size).toBe(0);
+    await client.set(keys.lease('alive.1'), '{}');
+    expect([await broker.hasLease('alive.1'), await broker.hasLease('alive.2')]).toEqual([true, false]);
+  });
+
+  test('shares the place of its rules only with connections to the same keys of the same Redis', async () => {
+    const { rulesPlace } = await open();
+    const others = [await open(), await open({}, 'two'), await open({ [prefixKey]: 'b:' })];
+    expect(others.map((each) => each.rulesPlace === rulesPlace)).toEqual([true, false, false]);
+  });
+
+  test('leaves the Redis client open when it is closed', async () => {
+    const { broker, client } = await open();
+    await broker.close();
+    expect(await client.ping()).toBe('PONG');
+  });
+}

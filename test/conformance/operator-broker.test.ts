@@ -1,0 +1,26 @@
+import { describe } from 'vitest';
+import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { redisOfFile } from '../support/redis-of-file.ts';
+import { operatorBrokerSuite } from './operator-broker-suite.ts';
+
+const redis = redisOfFile();
+const client = () => redis.client();
+
+describe('the operator on Redis', () => {
+  operatorBrokerSuite({
+    secret: () => ({ broker: redis.url(), results: redis.url(), keyPrefix: 'team:' }),
+    client,
+    prefixKey: 'keyPrefix',
+    traits: { name: 'Redis', canListWaiting: true, canWeighForCelery: true, mayDropWaiting: false },
+  });
+});
+
+describe('the operator on RabbitMQ', () => {
+  const rabbit = rabbitOfFile();
+  operatorBrokerSuite({
+    secret: () => ({ broker: rabbit.url, results: redis.url(), management: rabbit.managementUrl }),
+    client,
+    prefixKey: 'resultKeyPrefix',
+    traits: { name: 'RabbitMQ', canListWaiting: false, canWeighForCelery: false, mayDropWaiting: true },
+  });
+});
