@@ -3,22 +3,39 @@ import type { Redis } from 'ioredis';
 
 export type ScriptArgument = string | number | Buffer;
 
-/** A Lua script that is sent once to each server and then called by its digest. */
+/** A Lua script that is sent once on each connection and then called by its digest. */
 export interface RedisScript {
   run(client: Redis, keys: readonly string[], args: readonly ScriptArgument[]): Promise<unknown>;
+  /** Like `run`, but each text of the reply is a Buffer. */
+  runForBytes(client: Redis, keys: readonly string[], args: readonly ScriptArgument[]): Promise<unknown>;
 }
 
-/** Makes a script that sends its source again if a server has forgotten it (a restart, a fail-over, SCRIPT FLUSH). */
+/**
+ * Makes a script. The first call on a connection sends the source, because the server may be new (a restart, a fail-over).
+ * A digest that the server refuses has to be sent again, and commands that were sent later would overtake it. That happens
+ * only if a server forgets the script while the connection lasts (SCRIPT FLUSH).
+ */
 export function redisScript(source: string): RedisScript {
   const digest = createHash('sha1').update(source).digest('hex');
-  return {
-    async run(client, keys, args) {
+  const sentOn = new WeakSet<object>();
+  const runBy =
+    (method: 'call' | 'callBuffer'): RedisScript['run'] =>
+    async (client, keys, args) => {
+      // The arguments stay in an array: a call of a function cannot have 200,000 of them.
+      const send = (command: string, script: string) =>
+        client[method](command, [script, keys.length, ...keys, ...args]);
+      // A client that has never connected has no stream.
+      const connection = (client.stream as object | undefined) ?? client;
+      if (!sentOn.has(connection)) {
+        sentOn.add(connection);
+        return send('eval', source);
+      }
       try {
-        return await client.evalsha(digest, keys.length, ...keys, ...args);
+        return await send('evalsha', digest);
       } catch (error) {
         if (!(error instanceof Error) || !error.message.startsWith('NOSCRIPT')) throw error;
-        return client.eval(source, keys.length, ...keys, ...args);
+        return send('eval', source);
       }
-    },
-  };
+    };
+  return { run: runBy('call'), runForBytes: runBy('callBuffer') };
 }

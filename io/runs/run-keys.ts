@@ -1,6 +1,3 @@
-/** The number of candidates for the 48 bits of a run. */
-export const run48s = 4;
-
 /** How long the keys of a run are kept after its end: seven days. */
 export const afterlifeSeconds = 7 * 24 * 3600;
 

@@ -8,6 +8,7 @@ import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
+import type { ScriptArgument } from '#io/redis/redis-script.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
@@ -100,12 +101,12 @@ describe('Redis loses its data while it alone has a message of RabbitMQ', () => 
 
 /** Requests with three keys, which are those that record lost messages again, reach the server only after `until`. */
 function delayed(client: Redis, until: Promise<unknown>): Redis {
-  const evalsha = client.evalsha.bind(client) as (...args: unknown[]) => Promise<unknown>;
-  const later = async (...args: unknown[]): Promise<unknown> => {
+  const call = client.call.bind(client);
+  const later = async (command: string, args: ScriptArgument[]): Promise<unknown> => {
     if (args[1] === 3) await until;
-    return evalsha(...args);
+    return call(command, args);
   };
-  return Object.assign(client, { evalsha: later });
+  return Object.assign(client, { call: later });
 }
 
 test('a message is not recorded again if its task ends while the worker asks who has it', async () => {

@@ -7,8 +7,8 @@ import type { RestoreAnswer, RestoreRequest } from '#core/workflow/recovery/rest
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import { addressesOf } from '../../brokers/redis/queue-address.ts';
 import { QueueLists } from '../../brokers/redis/queue-lists.ts';
-import type { ScriptArgument } from '../../redis/redis-script.ts';
-import { afterlifeSeconds, run48Candidates, run48s, RunKeys } from '../run-keys.ts';
+import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
+import { afterlifeSeconds, run48Candidates, RunKeys } from '../run-keys.ts';
 import { RunStoreUnavailable, type BeginAnswer, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
 import { advanceArguments, type AdvancePlace } from './advance-arguments.ts';
 import { advanceScript } from './advance-script.ts';
@@ -24,10 +24,14 @@ import { decodeRun48, decodeStored, keptField, leftFailures } from './stored-rep
 const revisionsPerCall = 1_000;
 const textsPerCall = 1_000;
 
-/**
- * The client accepts arrays among the arguments and flattens them. 200,000 arguments cannot be passed in another way.
- */
-type Script = (...args: (ScriptArgument | readonly ScriptArgument[])[]) => Promise<unknown[]>;
+const scripts = {
+  begin: redisScript(beginScript),
+  advance: redisScript(advanceScript),
+  restore: redisScript(restoreScript),
+  end: redisScript(endScript),
+  revisions: redisScript(revisionsScript),
+  read: redisScript(readScript),
+};
 
 export interface RedisRunStoreOptions {
   /** A client that is never used for blocking commands. */
@@ -52,12 +56,6 @@ export class RedisRunStore implements RunStore {
   readonly #db: number;
   readonly #lookEveryMs: number | undefined;
   readonly #addressOf: AdvancePlace['addressOf'];
-  readonly #begin: Script;
-  readonly #advance: Script;
-  readonly #restore: Script;
-  readonly #end: Script;
-  readonly #revisions: Script;
-  readonly #read: Script;
 
   constructor({ client, prefix, lookEveryMs, addressOf }: RedisRunStoreOptions) {
     this.#client = client;
@@ -66,12 +64,6 @@ export class RedisRunStore implements RunStore {
     this.#lookEveryMs = lookEveryMs;
     this.#addressOf =
       addressOf ?? addressesOf({ db: this.#db, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
-    this.#begin = scriptOn(client, 'arpeggioBegin', beginScript, 6 + run48s);
-    this.#advance = scriptOn(client, 'arpeggioAdvance', advanceScript, 5);
-    this.#restore = scriptOn(client, 'arpeggioRestore', restoreScript, 6);
-    this.#end = scriptOn(client, 'arpeggioEnd', endScript, 6);
-    this.#revisions = scriptOn(client, 'arpeggioRevisions', revisionsScript);
-    this.#read = scriptOn(client, 'arpeggioRead', readScript, 4);
   }
 
   async takeShard(shard: number): Promise<number> {
@@ -83,9 +75,8 @@ export class RedisRunStore implements RunStore {
     const candidates = run48Candidates(run48Of(uid));
     const ended = candidates.map((run48) => this.#keys.ended(run48));
     const keys = [...this.#runKeys(uid), this.#keys.registry(shard), this.#keys.fence(shard), ...ended];
-    const reply = await guarded(() =>
-      this.#begin(...keys, fence, uid, planVersion, digest, mustExist === true ? '1' : '0', ...candidates),
-    );
+    const args = [fence, uid, planVersion, digest, mustExist === true ? '1' : '0', ...candidates];
+    const reply = await this.#run(scripts.begin, keys, args);
     const [verdict, isNew, ...rest] = reply;
     if (String(verdict) === 'StaleFence') return { ok: false, refusal: 'StaleFence', fence: Number(isNew) };
     if (String(verdict) === 'HeadMissing') return { ok: false, refusal: 'HeadMissing' };
@@ -103,7 +94,7 @@ export class RedisRunStore implements RunStore {
       ledgers: this.#keys.ledger(shard, ''),
       addressOf: this.#addressOf,
     });
-    const reply = await guarded(() => this.#advance(...this.#runKeys(run.uid), this.#keys.fence(shard), args));
+    const reply = await this.#run(scripts.advance, [...this.#runKeys(run.uid), this.#keys.fence(shard)], args);
     const [first, ...rest] = reply;
     const verdict = String(first);
     if (verdict === 'Advanced') return { ok: true, rev: Number(rest[0]) };
@@ -118,7 +109,7 @@ export class RedisRunStore implements RunStore {
     const shard = shardOf(run.run48);
     const keys = [...this.#runKeys(run.uid), this.#keys.fence(shard), this.#keys.registry(shard)];
     const args = restoreArguments(run, request, this.#keys.ledger(shard, ''));
-    const [verdict, ...rest] = await guarded(() => this.#restore(...keys, args));
+    const [verdict, ...rest] = await this.#run(scripts.restore, keys, args);
     if (String(verdict) === 'Restored') return { ok: true, rev: Number(rest[0]) };
     if (String(verdict) === 'StaleFence') return { ok: false, refusal: 'StaleFence', fence: Number(rest[0]) };
     const stored = await this.#whole(run, rest);
@@ -129,7 +120,7 @@ export class RedisRunStore implements RunStore {
   }
 
   async read(run: RunKey): Promise<StoredRun | undefined> {
-    return this.#whole(run, await guarded(() => this.#read(...this.#runKeys(run.uid))));
+    return this.#whole(run, await this.#run(scripts.read, this.#runKeys(run.uid), []));
   }
 
   async texts(
@@ -152,7 +143,7 @@ export class RedisRunStore implements RunStore {
     for (let from = 0; from < runs.length; from += revisionsPerCall) {
       const asked = runs.slice(from, from + revisionsPerCall);
       const keys = asked.flatMap(({ uid }) => [this.#keys.head(uid), this.#keys.slots(uid)]);
-      const [text] = await guarded(() => this.#revisions(keys.length, keys));
+      const [text] = await this.#run(scripts.revisions, keys, []);
       for (const rev of String(text).split(' ')) found.push(rev === '-' ? undefined : Number(rev));
     }
     return found;
@@ -161,7 +152,7 @@ export class RedisRunStore implements RunStore {
   async end({ uid, run48 }: RunKey): Promise<void> {
     const shard = shardOf(run48);
     const keys = [...this.#runKeys(uid), this.#keys.registry(shard), this.#keys.ended(run48)];
-    await guarded(() => this.#end(...keys, uid, run48, afterlifeSeconds, this.#keys.ledger(shard, '')));
+    await this.#run(scripts.end, keys, [uid, run48, afterlifeSeconds, this.#keys.ledger(shard, '')]);
   }
 
   async registered(shard: number): Promise<readonly RunKey[]> {
@@ -184,6 +175,11 @@ export class RedisRunStore implements RunStore {
     return watchServer(this.#client, { lookEveryMs: this.#lookEveryMs, onChanged });
   }
 
+  /** Replies come as bytes, because slots are no text. */
+  #run(script: RedisScript, keys: readonly string[], args: readonly ScriptArgument[]): Promise<unknown[]> {
+    return guarded(() => script.runForBytes(this.#client, keys, args)) as Promise<unknown[]>;
+  }
+
   /** Decodes a run from a script's reply, and reads the failures that the reply left out. */
   async #whole(run: RunKey, reply: readonly unknown[]): Promise<StoredRun | undefined> {
     const stored = decodeStored(reply);
@@ -202,18 +198,6 @@ export class RedisRunStore implements RunStore {
   #runKeys(uid: string): string[] {
     return [this.#keys.head(uid), this.#keys.slots(uid), this.#keys.kept(uid), this.#keys.outbox(uid)];
   }
-}
-
-/**
- * Defines a script as a command of the client, which sends its digest and falls back to its text. Without
- * `numberOfKeys`, the first argument of each call is the number of keys.
- */
-function scriptOn(client: Redis, name: string, lua: string, numberOfKeys?: number): Script {
-  client.defineCommand(name, { lua, ...(numberOfKeys === undefined ? {} : { numberOfKeys }) });
-  const commands = client as unknown as Record<string, Script>;
-  const command = commands[`${name}Buffer`];
-  if (command === undefined) throw new TypeError(`the Redis client has no command ${name}`);
-  return (...args) => command.apply(client, args);
 }
 
 /** Sends a pipeline. It reports the errors of its commands in the replies, and the first one is thrown. */

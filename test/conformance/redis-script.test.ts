@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { redisScript } from '#io/redis/redis-script.ts';
+import { redisOfFile } from '../support/redis-of-file.ts';
+
+const redis = redisOfFile();
+
+test('no later command overtakes a script that the server of a new connection does not know', async () => {
+  const push = redisScript("return redis.call('RPUSH', KEYS[1], ARGV[1])");
+  for (const list of ['first', 'second']) {
+    const client = redis.client();
+    await client.script('FLUSH');
+    await Promise.all([push.run(client, [list], ['a']), push.run(client, [list], ['b']), client.rpush(list, 'c')]);
+    expect(await client.lrange(list, 0, -1)).toEqual(['a', 'b', 'c']);
+  }
+});
+
+test('the source is sent once on a connection, and again when the server has forgotten it', async () => {
+  const [client, one] = [redis.client(), redisScript('return 1')];
+  const sent = async () => /cmdstat_eval:calls=(\d+)/.exec(await client.info('commandstats'))?.[1];
+  await client.config('RESETSTAT');
+  for (let call = 0; call < 3; call += 1) await one.run(client, [], []);
+  expect(await sent()).toBe('1');
+  await client.script('FLUSH');
+  expect([await one.run(client, [], []), await sent()]).toEqual([1, '2']);
+});
+
+test('a script takes 200,000 arguments, and returns bytes that are no text unchanged', async () => {
+  const bytes = Buffer.from([0xff, 0, 0xfe]);
+  const args = [...new Array<string>(199_999).fill(''), bytes];
+  const last = redisScript('return {#ARGV, ARGV[#ARGV]}');
+  expect(await last.runForBytes(redis.client(), [], args)).toEqual([200_000, bytes]);
+});
