@@ -28,10 +28,14 @@ export function keepLauncher(
   return { metadata: { ...metadata, annotations: { [podsAnnotation]: digestsOf(desired, chosen) } }, spec };
 }
 
-/** The launcher is the end of the command, from the word that names its protocol. */
 function launcherIn({ spec }: Pick<Deployment, 'spec'>): Launcher | undefined {
   const { command = [], startupProbe } = spec?.template?.spec?.containers?.[0] ?? {};
-  const [start, probe] = [startOfLauncher(command), startupProbe?.exec?.command?.at(-1)];
+  return launcherOf(command, startupProbe?.exec?.command);
+}
+
+/** The launcher is the end of the command, from the word that names its protocol. */
+function launcherOf(command: readonly string[], probeCommand: readonly string[] = []): Launcher | undefined {
+  const [start, probe] = [startOfLauncher(command), probeCommand.at(-1)];
   return start < 0 || probe === undefined ? undefined : { words: command.slice(start), probe };
 }
 
