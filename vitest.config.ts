@@ -8,10 +8,13 @@ const expect = { poll: { timeout: 90_000 } };
 /** Node loads the sources itself, as it does outside tests, and keeps what it has compiled. */
 const experimental = { viteModuleRunner: false, nodeLoader: false };
 
+const seededProperties = 'test/support/seed-properties.ts';
+
 function suite(name: string, settings: object = {}) {
   // How long a test may take says nothing of the product: a machine may be ten times as slow as this one.
   const limits = { testTimeout: 180_000, hookTimeout: 300_000 };
-  return { test: { name, include: [`test/${name}/**/*.test.ts`], expect, experimental, ...limits, ...settings } };
+  const files = { include: [`test/${name}/**/*.test.ts`], setupFiles: [seededProperties] };
+  return { test: { name, ...files, expect, experimental, ...limits, ...settings } };
 }
 
 /** Files of these suites leave nothing running, so they can share a process, which loads and compiles the sources once. */
@@ -37,7 +40,7 @@ export default defineConfig({
       suite('integration', {
         ...inOneProcess,
         globalSetup: ['test/support/bundled-worker.ts'],
-        setupFiles: ['test/support/between-files.ts'],
+        setupFiles: [seededProperties, 'test/support/between-files.ts'],
         env: { PYTHONPATH: pythonStart },
       }),
       suite('cluster', { testTimeout: 900_000, hookTimeout: 1_800_000, fileParallelism: false }),
