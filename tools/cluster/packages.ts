@@ -1,28 +1,19 @@
 import { existsSync } from 'node:fs';
+import { isAbsolute } from 'node:path';
 import { attempted } from './attempts.ts';
 import { findProgram, runCommand } from './command.ts';
+import nodePrograms from './node-programs.json' with { type: 'json' };
 import { say, withProgress } from './progress.ts';
 
-/** Programs that the full level needs, and the Debian and Ubuntu packages that contain them. */
-const NEEDED: Readonly<Record<string, string>> = {
-  containerd: 'containerd',
-  runc: 'runc',
-  buildah: 'buildah',
-  iptables: 'iptables',
-  conntrack: 'conntrack',
-  ip: 'iproute2',
-  nsenter: 'util-linux',
-  mount: 'mount',
-};
-
-const CNI_PLACES = ['/usr/lib/cni/ptp', '/opt/cni/bin/ptp', '/usr/libexec/cni/ptp'];
-
-/** Installs missing programs of the full level with apt, and prints that it does. Rejects if there is no apt. */
+/**
+ * Installs missing programs of the full level with apt, and prints that it does. Rejects if there is no apt.
+ * `node-programs.json` has the Debian packages, each with the names or paths at which one of its programs may be.
+ */
 export async function installForFullLevel(): Promise<void> {
-  const missing = Object.entries(NEEDED).filter(([program]) => findProgram(program) === undefined);
-  const packages = missing.map(([, name]) => name);
-  if (!CNI_PLACES.some((path) => existsSync(path))) packages.push('containernetworking-plugins');
-  await installPackages(packages);
+  const isThere = (place: string): boolean =>
+    isAbsolute(place) ? existsSync(place) : findProgram(place) !== undefined;
+  const missing = Object.entries(nodePrograms).filter(([, places]) => !places.some(isThere));
+  await installPackages(missing.map(([name]) => name));
 }
 
 /** Installs these Debian or Ubuntu packages. The list may be empty. */
