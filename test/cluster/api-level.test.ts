@@ -38,6 +38,16 @@ describe('a cluster at the api level', () => {
   }
   const container = { name: 'main', image: 'example.org/nothing:1' };
 
+  test('gives nodes and Services, which the API server calls, addresses that do not leave the machine', async () => {
+    const service = { metadata: { name: 'called' }, spec: { ports: [{ port: 443 }] } };
+    expect(await cluster.api.expect('POST', '/api/v1/namespaces/default/services', service)).toMatchObject({
+      spec: { clusterIP: expect.stringMatching(/^127\./) as string },
+    });
+    expect(await cluster.api.expect('GET', '/api/v1/nodes/cpu-1')).toMatchObject({
+      status: { addresses: [{ type: 'InternalIP', address: '127.0.0.1' }, { type: 'Hostname' }] },
+    });
+  });
+
   test('has nodes with and without GPUs', async () => {
     const { items } = (await cluster.api.expect('GET', '/api/v1/nodes')) as { items: Node[] };
     const gpus = items.map((node) => [node.metadata.name, node.status.allocatable['nvidia.com/gpu']]);

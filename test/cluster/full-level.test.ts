@@ -260,7 +260,7 @@ describe('a cluster of two real nodes', () => {
     run('wait', 'node', '--all', '--for=condition=Ready', '--timeout=240s');
   });
 
-  test('goes without a trace', async () => {
+  test('goes without a trace, but for the dead end of its addresses', async () => {
     const slot = slotNow();
     apply(pod('stubborn', { containers: [container("process.on('SIGTERM', () => {}); setInterval(() => {}, 1000)")] }));
     await until('it runs', 240_000, () => Promise.resolve(phaseOf('stubborn') === 'Running'));
@@ -272,6 +272,8 @@ describe('a cluster of two real nodes', () => {
     expect(existsSync(slot.runFolder)).toBe(false);
     expect(execFileSync('ip', ['netns'], { encoding: 'utf8' })).not.toMatch(new RegExp(`^${slot.network}\\b`, 'm'));
     expect(execFileSync('ip', ['link'], { encoding: 'utf8' })).not.toContain(` ${slot.cable}@`);
+    const routes = execFileSync('ip', ['route', 'show', 'root', slot.range], { encoding: 'utf8' });
+    expect(routes.trim()).toBe(`unreachable ${slot.range} metric 4294967295`);
     const rules = ['filter', 'nat']
       .map((table) => execFileSync('iptables', ['-w', '-t', table, '-S'], { encoding: 'utf8' }))
       .join('');

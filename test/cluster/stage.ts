@@ -82,6 +82,6 @@ async function connectRedis(api: KubeApi): Promise<Redis> {
   const { status } = (await read('pods/arpeggio-redis-0')) as { status: { podIP: string } };
   const { data } = (await read('secrets/arpeggio-redis')) as { data: { password: string } };
   const password = Buffer.from(data.password, 'base64').toString();
-  // It never connects again: without the cluster's route, this address leads out of the machine.
+  // It never connects again: the next cluster has the same addresses.
   return new Redis({ host: status.podIP, password, retryStrategy: () => null });
 }

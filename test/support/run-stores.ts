@@ -6,6 +6,7 @@ import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
+import { endWithFile } from './leftovers.ts';
 
 /** A run store under test, with access to the data beside it. */
 export interface OpenRunStore {
@@ -54,7 +55,10 @@ export function openMemoryRunStore(): OpenRunStore {
 export function redisClient(url: string, db = 0): Redis {
   const address = parseRedisAddress(url.replace(/\/\d+$/, `/${db}`));
   if (!address.ok) throw new Error(address.error);
-  return openRedis({ address: address.value, name: 'arpeggio-test' });
+  const client = openRedis({ address: address.value, name: 'arpeggio-test' });
+  // It would go on calling its port for as long as the process lives.
+  client.once('end', endWithFile({ end: () => client.disconnect() }));
+  return client;
 }
 
 export function openRedisRunStore(client: Redis, prefix: string, another = client): OpenRunStore {

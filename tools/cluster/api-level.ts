@@ -78,7 +78,8 @@ export async function startApiLevel(
     launcher,
     address: '127.0.0.1',
     ports: { api, etcd, etcdPeer },
-    services: { range: '10.96.0.0/16', first: '10.96.0.1' },
+    // The API server calls the Service of an aggregated API. On any other range that call would leave the machine.
+    services: { range: '127.96.0.0/16', first: '127.96.0.1' },
   });
   await Promise.all([startFakeNodes(controlPlane, launcher, binary, nodes), untilControllersWork(controlPlane.api)]);
   return controlPlane;

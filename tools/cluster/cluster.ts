@@ -74,10 +74,17 @@ export function missingParts(folder: string, level: ClusterState['level']): stri
   return PARTS[level].filter((name) => !running.has(name));
 }
 
+/**
+ * Whether the kubeconfig in this folder leads to this cluster. After a crash or a reboot the file is still there, and
+ * its address may be anybody's.
+ */
+export function hasApiServer(folder: string): boolean {
+  return existsSync(join(folder, 'kubeconfig')) && ourProcesses(folder).some(({ name }) => name === 'kube-apiserver');
+}
+
 async function answers(folder: string): Promise<boolean> {
-  const kubeconfig = join(folder, 'kubeconfig');
-  if (readState(folder)?.level !== 'full' || !existsSync(kubeconfig)) return false;
-  const api = openKubeApi(kubeconfig);
+  if (readState(folder)?.level !== 'full' || !hasApiServer(folder)) return false;
+  const api = openKubeApi(join(folder, 'kubeconfig'));
   try {
     return (await api.call('GET', '/readyz')).status === 200;
   } catch {

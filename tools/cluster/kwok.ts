@@ -41,8 +41,9 @@ export async function startFakeNodes(
         '40',
         '--cidr',
         '10.0.0.0/16',
+        // The API server calls this address for logs and exec. Any other than the loopback may be somebody's.
         '--node-ip',
-        '10.0.0.1',
+        '127.0.0.1',
       ],
     ],
     env: { HOME: launcher.folder },

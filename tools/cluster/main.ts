@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
 import { endApiLevel, startApiLevel } from './api-level.ts';
 import { controlPlaneBinary } from './binary.ts';
-import { openCluster } from './cluster.ts';
+import { hasApiServer, openCluster } from './cluster.ts';
 import { clusterFolder } from './folders.ts';
 import { FAKE_NODES } from './kwok.ts';
 import { loadableOf, loadIntoCluster } from './load.ts';
@@ -17,7 +17,7 @@ import { endFullLevel } from './teardown.ts';
 
 const USAGE = `usage: npm run cluster -- <command>
   up [--level full|api]   full (default): two real nodes, needs root; api: an API server over nodes that do not exist
-  down                    ends it and removes all it made
+  down                    ends it and removes what it made
   status                  nodes, parts and what to do next
   kubeconfig              prints the path of the administrator's kubeconfig
   load ARCHIVE            puts the images of a docker or OCI archive into every node (docker save NAME:TAG -o ARCHIVE)
@@ -52,7 +52,7 @@ async function down(folder: string): Promise<void> {
   await withLock(`${folder}.lock`, () => withProgress('taking the cluster down', () => endAnyLevel(folder)));
   say(
     wasThere
-      ? `down; nothing of it is left. Built images and programs stay in the cache for the next time`
+      ? `down. Built images and programs stay in the cache for the next time; docs/clusters.md says what else stays`
       : 'no cluster was up',
   );
 }
@@ -67,9 +67,8 @@ async function endAnyLevel(folder: string): Promise<void> {
 function kubeconfig(folder: string): void {
   if (process.env['ARPEGGIO_CLUSTER'] === 'existing')
     throw new Error('ARPEGGIO_CLUSTER=existing: the kubeconfig is your own');
-  const path = join(folder, 'kubeconfig');
-  if (!existsSync(path)) throw new Error("no cluster is up; 'npm run cluster -- up' starts one");
-  console.log(path);
+  if (!hasApiServer(folder)) throw new Error("no cluster is up; 'npm run cluster -- up' starts one");
+  console.log(join(folder, 'kubeconfig'));
 }
 
 async function load(folder: string, args: readonly string[]): Promise<void> {

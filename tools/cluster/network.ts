@@ -1,6 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { errorText } from '#core/base/error-text.ts';
 import { runCommand, tryCommand } from './command.ts';
+import { assertLeadsNowhere, makeDeadEnd } from './dead-end.ts';
 import { say } from './progress.ts';
 import type { Slot } from './slot.ts';
 
@@ -11,6 +12,9 @@ import type { Slot } from './slot.ts';
  */
 export async function makeNetwork(slot: Slot): Promise<void> {
   const { network, cable } = slot;
+  // First of all: from here on no crash can leave an address of the cluster that leads outside.
+  await makeDeadEnd(slot.range);
+  await assertLeadsNowhere(slot.apiAddress);
   await runCommand('ip', ['netns', 'add', network]);
   await runCommand('ip', ['link', 'add', cable, 'type', 'veth', 'peer', 'name', 'uplink', 'netns', network]);
   await runCommand('ip', ['addr', 'add', `${slot.hostAddress}/24`, 'dev', cable]);
@@ -52,8 +56,10 @@ async function openToTheWorld({ chain, range }: Slot): Promise<void> {
   }
 }
 
-/** Removes everything that `makeNetwork` made, even if only parts of it exist. */
-export async function removeNetwork({ network, cable, chain }: Slot): Promise<void> {
+/** Removes everything that `makeNetwork` made but the dead end, even if only parts of it exist. */
+export async function removeNetwork({ network, cable, chain, range }: Slot): Promise<void> {
+  // An older checkout may have started the cluster without one.
+  await makeDeadEnd(range);
   if (existsSync(`/run/netns/${network}`)) await runCommand('ip', ['netns', 'del', network]);
   // The cable disappears a moment after the namespace. If there was no namespace, the cable may have been left behind.
   await tryCommand('ip', ['link', 'del', cable]);

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCommand } from './command.ts';
+import { isDeadEnd } from './dead-end.ts';
 import { writeState } from './state.ts';
 
 /** How many full clusters can run on one machine. */
@@ -60,11 +61,12 @@ export function slotOf(number: number): Slot {
 }
 
 /**
- * Claims the first slot that no cluster holds and whose addresses have no route, for the cluster in this folder. Two
- * callers at the same time get two slots.
+ * Claims the first slot that no cluster holds and whose addresses have no route but a dead end, for the cluster in
+ * this folder. Two callers at the same time get two slots.
  */
 export async function claimSlot(folder: string): Promise<Slot> {
-  const routes = await runCommand('ip', ['-4', 'route', 'show', 'table', 'all']);
+  const lines = (await runCommand('ip', ['-4', 'route', 'show', 'table', 'all'])).split('\n');
+  const routes = lines.filter((route) => !isDeadEnd(route)).join('\n');
   for (let number = 0; number < SLOTS; number++) {
     const slot = slotOf(number);
     const isFree = !existsSync(`/run/netns/${slot.network}`) && !routes.includes(`10.${FIRST_NETWORK + number}.`);

@@ -1,6 +1,5 @@
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { missingParts } from './cluster.ts';
+import { hasApiServer, missingParts } from './cluster.ts';
 import { clusterCommand } from './folders.ts';
 import { openKubeApi } from './kube-api.ts';
 import { ourProcesses } from './processes.ts';
@@ -23,7 +22,7 @@ export async function describeCluster(folder: string): Promise<{ text: string; i
   }
   const missing = level === undefined ? [] : missingParts(folder, level);
   const kubeconfig = join(folder, 'kubeconfig');
-  const nodes = await describeNodes(kubeconfig);
+  const nodes = await describeNodes(folder);
   const isWhole = missing.length === 0 && nodes !== undefined;
   const names = [...new Set(running.map(({ name }) => name))].sort();
   const lines = [
@@ -38,9 +37,9 @@ export async function describeCluster(folder: string): Promise<{ text: string; i
   return { text: lines.join('\n'), isWhole };
 }
 
-async function describeNodes(kubeconfig: string): Promise<string[] | undefined> {
-  if (!existsSync(kubeconfig)) return undefined;
-  const api = openKubeApi(kubeconfig);
+async function describeNodes(folder: string): Promise<string[] | undefined> {
+  if (!hasApiServer(folder)) return undefined;
+  const api = openKubeApi(join(folder, 'kubeconfig'));
   try {
     const { items } = (await api.expect('GET', '/api/v1/nodes')) as { items: Node[] };
     return items.map((node) => {
