@@ -6,13 +6,14 @@ import { describe, expect, test } from 'vitest';
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const page = readFileSync(join(root, 'docs/architecture.md'), 'utf8');
 
-describe('the page about the architecture', () => {
-  test('names only files that are there', () => {
-    const named = [...page.matchAll(/`([a-z-]+\/[\w./-]+\.(?:ts|yaml))`/g)].map(([, path]) => path ?? '');
-    expect(named.length).toBeGreaterThan(25);
-    expect(named.filter((path) => !existsSync(join(root, path)))).toEqual([]);
-  });
+test.each(['docs/architecture.md', 'CONTRIBUTING.md'])('%s names only files that are there', (path) => {
+  const text = readFileSync(join(root, path), 'utf8');
+  const named = [...text.matchAll(/`([a-z-]+\/[\w./-]+\.(?:ts|yaml|py|mjs))`/g)].map(([, file]) => file ?? '');
+  expect(named.length).toBeGreaterThan(25);
+  expect(named.filter((file) => !existsSync(join(root, file)))).toEqual([]);
+});
 
+describe('the page about the architecture', () => {
   test.each(['core', 'io', 'operator', 'worker-image', 'cli'])('has a word for every folder of %s/', (layer) => {
     const folders = readdirSync(join(root, layer), { withFileTypes: true }).filter((entry) => entry.isDirectory());
     expect(folders.map(({ name }) => name).filter((name) => !sectionOf(layer).includes(`${name}/`))).toEqual([]);
