@@ -104,7 +104,10 @@ describe('the core reaches for nothing outside', () => {
           .split('\n')
           .map((line, index) => ({ line: line.replace(/\/\/.*|^\s*\*.*|\/\*.*/, ''), at: `${path}:${index + 1}` })),
       )
-      .filter(({ line }) => impure.test(line));
+      // A Date that is given a time reads no clock. Only this file may use one.
+      .filter(({ line, at }) =>
+        impure.test(at.startsWith('core/base/iso-date.ts:') ? line.replaceAll(/new Date\((?!\))/g, '') : line),
+      );
     expect(guilty.map(({ at, line }) => `${at} ${line.trim()}`)).toEqual([]);
   });
 });
