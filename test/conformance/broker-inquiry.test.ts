@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Broker, Consumer, ControlAnswer } from '#io/brokers/broker.ts';
 import type { Census } from '#io/brokers/census.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
@@ -9,9 +9,28 @@ import { RedisCanvases } from '#io/brokers/redis/redis-canvases.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { hearShutdownNotices } from '#io/brokers/redis/redis-shutdown-notices.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
+import { until } from '../../tools/cluster/kube-api.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();
+
+// Workers have two seconds to answer. While the clock stands still, no answer is too late.
+beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'] }));
+afterEach(() => void vi.useRealTimers());
+
+/** Lets the time for answers end as soon as one answer lies in Redis. A broker in memory does not wait. */
+async function withoutSecondAnswer(asking: Promise<Census>): Promise<Census> {
+  const server = client();
+  let isOver = false;
+  const census = asking.finally(() => (isOver = true));
+  await until('the census is over', 600_000, async () => {
+    const [list] = await server.keys('*arpeggio-*.reply.celery.pidbox');
+    // The list begins with a placeholder.
+    if (list !== undefined && (await server.llen(list)) > 1) vi.advanceTimersByTime(2_000);
+    return isOver;
+  });
+  return census;
+}
 
 function client(account?: string): Redis {
   return redis.client(account === undefined ? {} : { account });
@@ -58,7 +77,7 @@ describe.each([
   { name: 'in Redis', open: () => onRedis('') },
   { name: 'in Redis under a prefix', open: () => onRedis('team:') },
 ])('workers of a broker $name', ({ open }) => {
-  async function asked(answers: readonly ControlAnswer[], ids: readonly string[]) {
+  async function asked(answers: readonly ControlAnswer[], ids: readonly string[], isOneSilent = false) {
     const { broker, consume } = open();
     const workers = await Promise.all(
       answers.map(async (answer, index) => {
@@ -67,7 +86,8 @@ describe.each([
         return worker;
       }),
     );
-    const census = await broker.ask(new Set(ids));
+    const asking = broker.ask(new Set(ids));
+    const census = await (isOneSilent ? withoutSecondAnswer(asking) : asking);
     for (const worker of workers) worker.close();
     // Redis counts a listener until it has noticed that the connection is closed; the next test would wait for it.
     const server = client();
@@ -119,6 +139,7 @@ describe.each([
     const census = await asked(
       [answering({ ...idle, active: [{ id: 'a' }] }), answering({ active: silent })],
       ['a', 'b'],
+      silent === undefined,
     );
     expect(census.holders).toEqual(new Map([['a', 'pool@0']]));
     expect(whyNot(census)).toContain('1 of 2 workers do not answer');
@@ -168,6 +189,7 @@ describe('asking in Redis', () => {
     const own = client();
     const worker = await onRedis('').consume('pod-y');
     const stats = (): object => {
+      vi.advanceTimersByTime(1);
       own.disconnect(true);
       return idle.stats;
     };

@@ -77,7 +77,7 @@ function onRabbit(release: RabbitRelease, type: 'classic' | 'quorum'): () => Pro
   };
 }
 
-const abilities = { canSearch: false, canCompareQueues: false };
+const abilities = { canSearch: false, canCompareQueues: false, isPrompt: false };
 brokerSuite('the broker on an old RabbitMQ, in classic queues', onRabbit('3.10', 'classic'), abilities);
 const onNew = onRabbit('4.2', 'quorum');
 brokerSuite('the broker on a new RabbitMQ, in quorum queues', onNew, abilities);

@@ -54,14 +54,22 @@ export interface BrokerAbilities {
   readonly canSearch?: boolean;
   /** Compares the priorities of messages in different queues. */
   readonly canCompareQueues?: boolean;
+  /** A count and a claim see every message that was published or taken before. A busy RabbitMQ may be late with both. */
+  readonly isPrompt?: boolean;
 }
 
 /** What every broker promises. */
 export function brokerSuite(
   name: string,
   open: () => Promise<BrokerUnderTest>,
-  { canSearch = true, canCompareQueues = true }: BrokerAbilities = {},
+  { canSearch = true, canCompareQueues = true, isPrompt = true }: BrokerAbilities = {},
 ): void {
+  async function expectWaiting(broker: Broker, queue: string, count: number): Promise<void> {
+    const counts = new Map([[queue, count]]);
+    if (isPrompt) expect(await broker.waiting([queue])).toEqual(counts);
+    else await expect.poll(() => broker.waiting([queue])).toEqual(counts);
+  }
+
   describe(name, () => {
     async function queueOf(count: number) {
       const { broker, results, heldTags, consume } = await open();
@@ -74,7 +82,7 @@ export function brokerSuite(
     test('hands out what came first, and no more than asked for', async () => {
       const { worker, ids, broker, queue } = await queueOf(5);
       expect((await worker.claim(2)).map(idOf)).toEqual(ids.slice(0, 2));
-      await expect.poll(() => broker.waiting([queue])).toEqual(new Map([[queue, 3]]));
+      await expectWaiting(broker, queue, 3);
       expect((await worker.claim(100)).map(idOf)).toEqual(ids.slice(2));
       expect(await worker.claim(100)).toEqual([]);
     });
@@ -115,7 +123,7 @@ export function brokerSuite(
       await woken;
       expect((await worker.claim(9)).map(idOf)).toEqual(['other']);
       await worker.settle([{ ...nothing, tag: first?.tag }]);
-      await expect.poll(() => broker.waiting([one])).toEqual(new Map([[one, 1]]));
+      await expectWaiting(broker, one, 1);
       worker.takeFrom([two, one]);
       expect((await worker.claim(9)).map(idOf)).toEqual(ids.slice(1));
     });
@@ -124,13 +132,12 @@ export function brokerSuite(
       const { queue, ids, consume, worker } = await queueOf(50);
       const other = await consume(fresh('pod-'), [queue]);
       const taken: Delivery[] = [];
-      // A claim does not wait for messages that a busy RabbitMQ hands out late. The next one gets them.
-      await expect
-        .poll(async () => {
-          const parts = await Promise.all([worker.claim(30), other.claim(30), worker.claim(30), other.claim(30)]);
-          return taken.push(...parts.flat());
-        })
-        .toBeGreaterThanOrEqual(50);
+      const claimAtOnce = async (): Promise<number> => {
+        const parts = await Promise.all([worker.claim(30), other.claim(30), worker.claim(30), other.claim(30)]);
+        return taken.push(...parts.flat());
+      };
+      if (isPrompt) await claimAtOnce();
+      else await expect.poll(claimAtOnce).toBeGreaterThanOrEqual(50);
       expect(taken.map(idOf).sort()).toEqual(ids.toSorted());
       expect(new Set(taken.map(({ tag }) => tag)).size).toBe(50);
     });
@@ -283,7 +290,7 @@ export function brokerSuite(
       const queue = fresh('q');
       const ids = [0, 3, 5, 6, 9].map((priority) => `${queue}-${priority}`);
       await broker.publish([0, 3, 5, 6, 9].map((priority) => message(queue, `${queue}-${priority}`, priority)));
-      await expect.poll(() => broker.waiting([queue])).toEqual(new Map([[queue, 5]]));
+      await expectWaiting(broker, queue, 5);
       expect(await broker.find(queue, new Set(ids))).toEqual(new Set(ids));
       expect(await broker.withdraw(queue, new Set([...ids.slice(1), 'unknown']))).toEqual(new Set(ids.slice(1)));
       expect(await broker.withdraw(queue, new Set(ids.slice(1)))).toEqual(new Set());

@@ -33,10 +33,12 @@ afterEach(async () => {
 class ApiTime {
   readonly #clock = new HandClock();
   readonly #calls = new Set<Promise<string>>();
+  #chance = 0;
   readonly timers = {
     nowMs: () => this.#clock.nowMs(),
     after: this.#clock.after.bind(this.#clock),
-    chance: () => Math.random(),
+    // Steps of the golden ratio spread evenly between 0 and 1, and are the same in every run.
+    chance: () => (this.#chance = (this.#chance + 0.618) % 1),
   };
 
   through(client: KubeClient): KubeClient {

@@ -45,13 +45,15 @@ describe.each(rabbitReleases)('a RabbitMQ %s in trouble', (release) => {
     other.release(again, 'Done');
     feed.release(held, 'Done');
     await transport.publish([message(type, 'b')]);
-    // RabbitMQ returns the message first, and closes its channel afterwards.
+    // RabbitMQ returns the message first, and closes its channel afterwards. So a take may fail, but none brings `a`.
+    const taken: (string | undefined)[] = [];
     const takeNext = async () => {
       const next = await feed.take(1).catch(() => []);
       feed.release(next, 'Done');
-      return next.map(({ text }) => messageId(text));
+      return taken.push(...next.map(({ text }) => messageId(text)));
     };
-    await expect.poll(takeNext).toEqual(['b']);
+    await expect.poll(takeNext).toBeGreaterThan(0);
+    expect(taken).toEqual(['b']);
     await Promise.all([feed.close(), other.close()]);
   });
 

@@ -109,25 +109,44 @@ test('a client leaves a server that takes no more writes with its first refusal'
   await expect.poll(() => client.incr('key').catch(() => undefined)).toBe(2);
 });
 
-test('a client follows each fail-over, and sends no command twice', async () => {
+test('a client follows each fail-over, sends no command twice, and what it was answered is what is stored', async () => {
   const client = openClient(2);
-  const push = (name: string): Promise<number | undefined> => client.rpush('list', name).catch(() => undefined);
-  expect(await push('before')).toBe(1);
+  /** Each name whose command was answered, at the place that the answer gave. */
+  const answered: string[] = [];
+  const push = (name: string): Promise<boolean> =>
+    client.rpush('list', name).then(
+      (length) => {
+        answered[length - 1] = name;
+        return true;
+      },
+      () => false,
+    );
+  const onMaster = async (...words: [string, ...string[]]): Promise<unknown> =>
+    callRedis(`redis://127.0.0.1:${await watched.master()}/2`, ...words);
+  const expectStored = async (): Promise<void> => expect(await onMaster('LRANGE', 'list', '0', '-1')).toEqual(answered);
+
+  expect(await push('before')).toBe(true);
   await watched.untilReplicated();
   const before = await watched.master();
+  // A master that takes no more writes cannot die between its word to the client and that to the replica.
+  await onMaster('CLIENT', 'PAUSE', '600000', 'WRITE');
+  const cutOff = push('cut off');
   const changing = watched.killMaster();
-  // Commands that come in the meantime wait or fail, and none comes twice.
+  // If it were sent again, the next master would answer it.
+  expect(await cutOff).toBe(false);
+  // Commands that come in the meantime wait or fail.
   await Promise.all([changing, push('one'), push('two')]);
-  // The master may have been killed between its word to the replica and that to the client. So an answer says little.
-  let stored: readonly string[] = [];
-  await expect.poll(async () => (stored = await client.lrange('list', 0, -1).catch(() => []))).toContain('before');
-  expect(stored).toEqual([...new Set(stored)]);
   expect(await watched.master()).not.toBe(before);
+  await expect.poll(() => push('after the death')).toBe(true);
+  await expectStored();
+
   await watched.startKilled();
   await watched.untilReplicated();
   await watched.changeRoles();
   expect(await watched.master()).toBe(before);
-  await expect.poll(() => push('after')).toBe(stored.length + 1);
+  await expect.poll(() => client.status === 'ready' && client.stream.remotePort).toBe(before);
+  await expect.poll(() => push('after the change')).toBe(true);
+  await expectStored();
 });
 
 test('a client that only listens leaves a master that hangs, once another client has left it', async () => {

@@ -171,6 +171,19 @@ describe.each(workers)('options of a task mean the same to a worker in %s', (wor
   });
 });
 
+test.each(workers)(
+  'the retry after a soft limit comes no earlier than that limit, on a worker in %s',
+  async (queue) => {
+    // The limit runs from before the task's own note, so that note proves nothing. An idle worker begins at once.
+    await harness.untilNothingHeld();
+    const beforeFirstRun = Date.now() / 1_000;
+    const id = await harness.send('soft_retried', [folder], { queue });
+    expect(errorOf((await harness.meta(id)).result)[0]).toBe('SoftTimeLimitExceeded');
+    expect(runsOf(id)).toHaveLength(2);
+    expect(runsOf(id)[1]!.at - beforeFirstRun).toBeGreaterThanOrEqual(1);
+  },
+);
+
 test.each(workers)('rate_limit spaces out the runs of a worker in %s', async (worker) => {
   const limited = rows.flatMap(({ task }, at) => (task === 'limited' ? [ids[worker]![at]!] : []));
   await Promise.all(limited.map((id) => harness.meta(id)));

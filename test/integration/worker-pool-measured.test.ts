@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -7,6 +8,7 @@ import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { readObject } from '../support/conditions.ts';
+import { gatesOfFile } from '../support/gates-of-file.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
@@ -16,6 +18,7 @@ import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 /** What the operator measures of pools in which real workers run. Their pods are simulated. */
 
 const tasks = new URL('./worker/tasks.ts', import.meta.url).pathname;
+const newGate = gatesOfFile();
 let cluster: BorrowedCluster;
 let server: RunningRedis;
 let operator: RunningOperator;
@@ -54,7 +57,7 @@ async function statusOf(pool: string): Promise<WorkerPoolStatus> {
 }
 
 /** Starts a real worker for the first pod of the pool. */
-async function workInFirstPod(pool: string, queue: string): Promise<void> {
+async function workInFirstPod(pool: string, queue: string, concurrency = 1): Promise<void> {
   const path = `/api/v1/namespaces/${namespace.name}/pods?labelSelector=arpeggio.dev/pool%3D${pool}`;
   let podUid = '';
   await until('a pod runs', 60_000, async () => {
@@ -62,7 +65,8 @@ async function workInFirstPod(pool: string, queue: string): Promise<void> {
     podUid = list.items[0]?.metadata.uid ?? '';
     return podUid !== '';
   });
-  workers.push(await startWorker({ url: server.url, tasks, queues: queue, concurrency: 1, podUid }));
+  const env = { ARPEGGIO_RESULTS_URL: server.url, ARPEGGIO_TRACK_STARTED: 'true' };
+  workers.push(await startWorker({ url: server.url, tasks, queues: queue, concurrency, podUid, env }));
 }
 
 /** What the operator says that tasks take, how many begin in one slot, and how many there were. */
@@ -100,17 +104,35 @@ test('a pool with targetWait has as many pods as let each task begin in time', a
 test('a pool with GPUs tells for how long they were busy and idle', async () => {
   await namespace.create('TaskQueue', 'train', {});
   const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };
-  await namespace.create('WorkerPool', 'gpu', { queues: ['train'], autoscaling, accelerator: { count: 2 } });
-  const sinceMs = performance.now();
-  await send('train', 'spin', [8_000], 1);
-  await workInFirstPod('gpu', 'train');
+  await namespace.create('WorkerPool', 'gpu', {
+    queues: ['train'],
+    concurrency: 2,
+    autoscaling,
+    accelerator: { count: 2 },
+  });
+  const gate = newGate();
+  await send('train', 'waits', [gate.path], 1);
+  const beforeWorkMs = Date.now();
+  await workInFirstPod('gpu', 'train', 2);
+  await expect.poll(() => redis.get(`celery-task-meta-t${sent}`)).toContain('STARTED');
+  // A report that names this second task is newer than the start of the first.
+  await send('train', 'waits', [gate.path], 1);
+  const busySlots = async (): Promise<number | undefined> => (await statusOf('gpu')).slots?.busy;
+  await expect.poll(busySlots).toBe(2);
+  const seenBusyMs = Date.now();
+  // This is the time to be measured.
+  await sleep(4_000);
+  const stillBusyMs = Date.now();
+  gate.open();
+  await expect.poll(async () => (await busySlots()) ?? 0).toBe(0);
+  const seenIdleMs = Date.now();
   await until('the pods have gone', 60_000, async () => {
     const { deviceTime, lastDecision } = await statusOf('gpu');
     return lastDecision?.replicas === 0 && (deviceTime?.busySeconds ?? 0) > 0;
   });
   const { deviceTime } = await statusOf('gpu');
-  // Workers report every two seconds.
-  expect(deviceTime?.busySeconds).toBeGreaterThanOrEqual(2 * 3);
-  expect(deviceTime?.busySeconds).toBeLessThan((2 * (performance.now() - sinceMs)) / 1_000);
+  const ofBothGpus = (ms: number): number => Math.round((2 * ms) / 1_000);
+  expect(deviceTime?.busySeconds).toBeGreaterThanOrEqual(ofBothGpus(stillBusyMs - seenBusyMs));
+  expect(deviceTime?.busySeconds).toBeLessThanOrEqual(ofBothGpus(seenIdleMs - beforeWorkMs));
   expect(deviceTime?.unknownSeconds).toBe(0);
 });

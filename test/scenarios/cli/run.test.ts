@@ -160,9 +160,6 @@ describe('cancelling', () => {
     await process.says('Running     polite');
     await process.says('Running     leisurely');
     process.signal('SIGINT');
-    await process.says('cancelling');
-    // npm and shells pass the same Ctrl-C on once more.
-    process.signal('SIGINT');
     const { code, err, out } = await process.ended;
     expect({ code, out }).toEqual({ code: 130, out: '' });
     for (const said of ['Ctrl-C: cancelling', 'Cancelled   polite', 'on_fail polite', 'tidy after Cancelled'])

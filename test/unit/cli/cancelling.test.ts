@@ -1,0 +1,27 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Cancelling, type CancellingOptions } from '#cli/local/cancelling.ts';
+
+test('a Ctrl-C that npm or a shell passes on again is the same one; one after a second leaves at once', () => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
+  const configure = vi.fn();
+  const display = { say: vi.fn(), end: vi.fn() };
+  const others = process.listeners('SIGINT');
+  const parts = { run: { configure }, display, terminal: { err: vi.fn() } };
+  const cancelling = new Cancelling(parts as unknown as CancellingOptions);
+  onTestFinished(() => {
+    cancelling.end();
+    exit.mockRestore();
+    vi.useRealTimers();
+  });
+  const pressAfter = (ms: number): void => {
+    vi.advanceTimersByTime(ms);
+    for (const listener of process.listeners('SIGINT')) if (!others.includes(listener)) listener('SIGINT');
+  };
+
+  for (const ms of [5_000, 0, 1_000]) pressAfter(ms);
+  expect(configure.mock.calls).toEqual([[{ cancel: true }]]);
+  expect(exit).not.toHaveBeenCalled();
+  pressAfter(1);
+  expect(exit.mock.calls).toEqual([[130]]);
+});
