@@ -1,9 +1,15 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
 import { connectionKeys } from '#core/connection/connection.ts';
 import { buildCustomResourceDefinition } from '#core/resources/crd/custom-resource-definition.ts';
-import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
+import { toOpenApiSchema, type OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
+import { backlogSchema } from '#core/resources/queue-contents/backlog.ts';
+import { deadLetterSchema } from '#core/resources/queue-contents/dead-letter.ts';
+import { pastWorkflowSchema } from '#core/resources/queue-contents/past-workflow.ts';
+import { queuedTaskSchema } from '#core/resources/queue-contents/queued-task.ts';
+import { taskResultSchema } from '#core/resources/queue-contents/task-result.ts';
+import { workflowTaskSchema } from '#core/resources/queue-contents/workflow-task.ts';
 import { commandOptions } from '#cli/command.ts';
 import { subcommands } from '#cli/kubectl/subcommands.ts';
 import { ROOT } from '../command.ts';
@@ -19,13 +25,18 @@ export function releasedNames(): ReadonlyMap<string, readonly string[]> {
     ['Commands and options of the command line', optionNames()],
     ['Commands and options of kubectl arpeggio', pluginNames()],
     ...resourceKinds.map((kind) => [`Fields of ${kind}`, fieldNames(schemaOf(kind))] as const),
+    ['Fields of the data API', dataApiFields()],
+    ['Labels, annotations and other keys', namesIn(['core', 'operator'], prefixed)],
     ...Object.entries(reasonTables).map(([title, table]) => [`Reasons: ${title}`, Object.keys(table)] as const),
     ['Keys of a connection Secret', Object.keys(connectionKeys)],
     ['Values of the Helm chart', chartValues()],
     ['Metrics', metricNames()],
-    ['Environment variables of the operator', variablesIn('operator', asked)],
-    ['Environment variables of the worker', variablesIn('worker-image', asked)],
-    ['Environment variables that the operator gives to worker pods', variablesIn('operator/desired', given)],
+    ['Alerts', alertNames()],
+    ['Attributes of spans', namesIn(['io', 'operator', 'worker-image'], attribute)],
+    ['Environment variables of the operator', namesIn(['operator'], asked)],
+    ['Environment variables of the dashboard', namesIn(['dashboard/server'], asked)],
+    ['Environment variables of the worker', namesIn(['worker-image'], asked)],
+    ['Environment variables that the operator gives to worker pods', namesIn(['operator/desired'], given)],
   ]);
 }
 
@@ -33,6 +44,18 @@ function schemaOf(kind: ResourceKind): OpenApiSchema {
   const { properties = {} } = buildCustomResourceDefinition(kind).spec.versions[0].schema.openAPIV3Schema;
   const { spec = {}, status = {} } = properties;
   return { properties: { spec, status } };
+}
+
+function dataApiFields(): readonly string[] {
+  const schemas = {
+    Backlog: backlogSchema,
+    DeadLetter: deadLetterSchema,
+    PastWorkflow: pastWorkflowSchema,
+    QueuedTask: queuedTaskSchema,
+    TaskResult: taskResultSchema,
+    WorkflowTask: workflowTaskSchema,
+  };
+  return Object.entries(schemas).flatMap(([kind, schema]) => fieldNames(toOpenApiSchema(schema), `${kind}: `));
 }
 
 function optionNames(): readonly string[] {
@@ -58,15 +81,21 @@ function chartValues(): readonly string[] {
   return fieldNames(JSON.parse(text) as OpenApiSchema);
 }
 
+function alertNames(): readonly string[] {
+  const text = readFileSync(join(ROOT, 'charts/arpeggio/files/alerts.yaml'), 'utf8');
+  return [...text.matchAll(/- alert: (\w+)/g)].map(([, name = '']) => name);
+}
+
+const prefixed = /'(arpeggio\.dev\/[a-z-]+)'/g;
+/** Spans get their attributes from the keys of an object. */
+const attribute = /'((?:arpeggio|celery|k8s|messaging)\.[a-z_.]+)':/g;
 /** Programs read an environment variable by its name in quotes. */
 const asked = /'(ARPEGGIO_[A-Z_]+)'/g;
 /** Pods get environment variables from the keys of an object. */
 const given = /\b(ARPEGGIO_[A-Z_]+):/g;
 
-function variablesIn(folder: string, written: RegExp): readonly string[] {
-  const paths = readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' });
-  const texts = paths
-    .filter((path) => path.endsWith('.ts'))
-    .map((path) => readFileSync(join(ROOT, folder, path), 'utf8'));
+function namesIn(folders: readonly string[], written: RegExp): readonly string[] {
+  const patterns = folders.map((folder) => `${folder}/**/*.ts`);
+  const texts = globSync(patterns, { cwd: ROOT }).map((path) => readFileSync(join(ROOT, path), 'utf8'));
   return texts.flatMap((text) => [...text.matchAll(written)].map(([, name = '']) => name));
 }
