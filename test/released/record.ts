@@ -1,10 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { dump } from 'js-yaml';
-import { Redis } from 'ioredis';
-import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { checkOut } from './checkout.ts';
+import { recordFeatures } from './record-features.ts';
+import { writeRecording } from './recording.ts';
 import { openReleasedLab, type ReleasedLab } from './released-lab.ts';
 import { readRedis } from './redis-text.ts';
 import { packWorker } from './worker-archive.ts';
@@ -37,11 +36,6 @@ async function reach(
   console.log(`  ${name}`);
 }
 
-/** Replaces the folders of the recording machine, which stand in tracebacks. */
-function anywhere(text: string, checkout: string): string {
-  return text.replaceAll(checkout, '/app').replaceAll(REPOSITORY, '/app');
-}
-
 async function record(lab: ReleasedLab, folder: string, checkout: string): Promise<void> {
   await Promise.all(stagesWithWorker.map((stage) => reach(lab, stage)));
   await lab.killWorker();
@@ -50,31 +44,25 @@ async function record(lab: ReleasedLab, folder: string, checkout: string): Promi
   await Promise.all(stagesWithoutWorker.map((stage) => reach(lab, stage)));
   await lab.untilStatus('cancelling', ({ state }) => state === 'Cancelling');
   await lab.stopOperator();
-  const client = new Redis(lab.redisUrl);
-  const [seconds] = await client.time();
-  const commands = [...(await readRedis(client, 0)), ...(await readRedis(client, 1))];
-  client.disconnect();
-  mkdirSync(folder, { recursive: true });
-  const lines = commands.map((command) => JSON.stringify(command));
-  writeFileSync(join(folder, 'redis.jsonl'), anywhere(`${lines.join('\n')}\n`, checkout));
-  const recordedAt = new Date(Number(seconds) * 1_000).toISOString();
-  const objects = (await lab.objects()).map((object) => dump(object, { lineWidth: -1, noRefs: true }));
-  const yaml = [`# As they stood at ${recordedAt}\n`, ...objects].join('---\n');
-  writeFileSync(join(folder, 'objects.yaml'), anywhere(yaml, checkout));
+  const commands = await readRedis(lab.redisUrl, [0, 1]);
+  writeRecording({ folder, checkout }, { commands, objects: await lab.objects() });
 }
 
 const [commit = ''] = process.argv.slice(2);
 if (!/^[0-9a-f]{7,40}$/.test(commit)) throw new Error('give the commit that was released, such as 419f1d6');
+if (existsSync(join(import.meta.dirname, commit, 'objects.yaml')))
+  throw new Error(`${commit} is recorded already, and a recording is never made again`);
 const checkout = checkOut(commit);
 try {
   await packWorker(checkout.folder, commit);
   const lab = await openReleasedLab(checkout.folder);
   try {
     packChart(checkout.folder, lab.helm, commit);
-    await record(lab, join(import.meta.dirname, commit), checkout.folder);
+    await record(lab, commit, checkout.folder);
   } finally {
     await lab.stop();
   }
+  await recordFeatures(`${commit}/features`, checkout.folder);
 } finally {
   checkout.remove();
 }

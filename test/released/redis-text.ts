@@ -1,4 +1,4 @@
-import type { Redis } from 'ioredis';
+import { Redis } from 'ioredis';
 
 /** A Redis command as a list of words. Each character stands for one byte. */
 export type RedisCommand = readonly string[];
@@ -10,17 +10,25 @@ const text = (value: unknown): string => (value as Buffer).toString('latin1');
  * Keys that expire sooner, such as leases of workers, are not recorded: an operator that starts later would not find
  * them.
  */
-const shortLifeSeconds = 60;
+export const shortLifeSeconds = 60;
 
-/** The commands that restore a database, key by key, in any Redis. */
-export async function readRedis(client: Redis, db: number): Promise<readonly RedisCommand[]> {
+/** The commands that restore these databases, key by key, in any Redis. */
+export async function readRedis(url: string, databases: readonly number[]): Promise<readonly RedisCommand[]> {
+  const client = new Redis(url);
+  const commands: RedisCommand[] = [];
+  for (const db of databases) commands.push(...(await readDatabase(client, db)));
+  client.disconnect();
+  return commands;
+}
+
+async function readDatabase(client: Redis, db: number): Promise<readonly RedisCommand[]> {
   const commands: RedisCommand[] = [['SELECT', String(db)]];
   await client.select(db);
   const keys = (await client.keys('*')).toSorted();
   // There is a fence for each of the 256 shards, and all look alike, so one command writes them.
   const fences = keys.filter((key) => key.includes('arp:fence:'));
-  const values = await client.mget(fences);
-  commands.push(['MSET', ...fences.flatMap((key, index) => [key, values[index] ?? ''])]);
+  const values = await Promise.all(fences.map(async (key) => [key, (await client.get(key)) ?? '']));
+  if (fences.length > 0) commands.push(['MSET', ...values.flat()]);
   for (const key of keys.filter((each) => !fences.includes(each))) {
     const seconds = await client.ttl(key);
     if (seconds >= 0 && seconds < shortLifeSeconds) continue;

@@ -3,13 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
-import type { startTestOperator } from '../support/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { callRedis } from '../support/redis-call.ts';
-import type { startRedis } from '../support/redis.ts';
-import type { startWorker } from '../support/worker-process.ts';
-import type { openWorkflowLab } from '../support/workflow-lab.ts';
-import { connectionsOf } from './connections.ts';
+import { connectionsOf, createConnection, namespace } from './connections.ts';
+import { readObjects } from './read-objects.ts';
+import type { StoredObject } from './recording.ts';
+import { partsOf } from './released-parts.ts';
 
 /** A released operator and its worker, run with the test support of their own commit. */
 export interface ReleasedLab {
@@ -27,45 +26,12 @@ export interface ReleasedLab {
   /** Makes the broker of connection `apart` refuse further messages. */
   refuseMessages(): Promise<void>;
   stopOperator(): Promise<void>;
-  /** All objects that the operator manages, without the fields that an API server sets anew. */
-  objects(): Promise<readonly object[]>;
+  objects(): Promise<readonly StoredObject[]>;
   stop(): Promise<void>;
 }
 
-export const namespace = 'released';
-
 /** The UID of the worker's pod. The operator identifies pods by their UID only. */
 const podUid = '5f0c8a52-7d0e-4c1b-9a53-2b1f6f3f9e11';
-
-const kinds = [
-  ['arpeggio.dev/v1alpha1', 'taskqueues'],
-  ['arpeggio.dev/v1alpha1', 'workerpools'],
-  ['apps/v1', 'deployments'],
-  ['arpeggio.dev/v1alpha1', 'workflows'],
-] as const;
-
-interface Stored {
-  readonly metadata: Readonly<Record<string, unknown>>;
-}
-
-/**
- * Functions from the test support of the released commit. Their types are taken from today's functions, which are
- * almost the same.
- */
-interface ReleasedParts {
-  readonly openWorkflowLab: typeof openWorkflowLab;
-  readonly startTestOperator: typeof startTestOperator;
-  readonly startRedis: typeof startRedis;
-  readonly startWorker: typeof startWorker;
-}
-
-async function partsOf(folder: string): Promise<ReleasedParts> {
-  const files = ['workflow-lab.ts', 'operator.ts', 'redis.ts', 'worker-process.ts'];
-  const modules = await Promise.all(
-    files.map((file) => import(join(folder, 'test', 'support', file)) as Promise<object>),
-  );
-  return Object.assign({}, ...modules) as ReleasedParts;
-}
 
 /** `folder` is a whole checkout of the released commit. */
 export async function openReleasedLab(folder: string): Promise<ReleasedLab> {
@@ -75,10 +41,8 @@ export async function openReleasedLab(folder: string): Promise<ReleasedLab> {
   const apart = await parts.startRedis();
   const gates = mkdtempSync(join(tmpdir(), 'arpeggio-gates-'));
   const { api } = lab.cluster;
-  const secrets = `/api/v1/namespaces/${namespace}/secrets`;
   for (const [name, stringData] of Object.entries(connectionsOf(lab.redis.url, apart.url))) {
-    const secret = { type: 'arpeggio.dev/connection', metadata: { name }, stringData };
-    await api.expect('POST', secrets, { apiVersion: 'v1', kind: 'Secret', ...secret });
+    await createConnection(api, name, stringData);
     await lab.space.create('TaskQueue', name, { connection: name });
     await lab.space.create('WorkerPool', name, { queues: [name], image: 'none', replicas: 0 });
   }
@@ -113,14 +77,7 @@ export async function openReleasedLab(folder: string): Promise<ReleasedLab> {
       await callRedis(apart.url, 'CONFIG', 'SET', 'maxmemory', '1');
     },
     stopOperator: () => operator.stop(),
-    objects: async () => {
-      const lists = kinds.map(async ([apiVersion, plural]) => {
-        const list = await api.expect('GET', `/apis/${apiVersion}/namespaces/${namespace}/${plural}`);
-        const { kind, items } = list as { kind: string; items: readonly Stored[] };
-        return items.map((item) => ({ apiVersion, kind: kind.replace(/List$/, ''), ...withoutTraces(item) }));
-      });
-      return (await Promise.all(lists)).flat();
-    },
+    objects: () => readObjects(api),
     stop: async () => {
       await worker.stop('SIGKILL');
       await lab.stop();
@@ -128,9 +85,4 @@ export async function openReleasedLab(folder: string): Promise<ReleasedLab> {
       rmSync(gates, { recursive: true, force: true });
     },
   };
-}
-
-function withoutTraces(item: Stored): object {
-  const { managedFields: _managed, resourceVersion: _version, ...metadata } = item.metadata;
-  return { ...item, metadata };
 }

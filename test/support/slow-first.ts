@@ -6,7 +6,7 @@ const slow = new Set(
   [
     ...['celery-differential', 'celery-endurance', 'celery-sentinel', 'operator-memory', 'package'],
     ...['rabbitmq-conditions', 'rabbitmq-restart', 'single-file', 'kubectl-kubeconfig'],
-    ...['data-api-certificates', 'rabbitmq-old-celery'],
+    ...['data-api-certificates', 'rabbitmq-old-celery', 'released-features', 'released-chart'],
   ].map((name) => `${name}.test.ts`),
 );
 

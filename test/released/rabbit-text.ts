@@ -1,0 +1,63 @@
+import { connect, type Channel, type GetMessage, type Options } from 'amqplib';
+import type { RabbitOfFile } from '../support/rabbitmq.ts';
+
+export type VirtualHost = Pick<RabbitOfFile, 'url' | 'manage'>;
+
+interface Message {
+  readonly exchange: string;
+  readonly routingKey: string;
+  readonly isRedelivered: boolean;
+  readonly properties: Options.Publish;
+  readonly body: string;
+}
+
+interface Definitions {
+  readonly queues: readonly { readonly name: string; readonly auto_delete: boolean }[];
+  readonly exchanges: readonly { readonly name: string; readonly durable: boolean }[];
+  readonly bindings: readonly { readonly source: string; readonly destination: string }[];
+}
+
+/** The lasting queues of a virtual host, with their messages in order. */
+export interface RabbitContents extends Definitions {
+  readonly messages: readonly (Message & { readonly queue: string })[];
+}
+
+/** Celery's 28 queues for delays are empty here and slow to create. Whoever needs them declares them. */
+const isForDelays = (name: string): boolean => name.startsWith('celery_delayed_');
+
+/** No worker may be connected: RabbitMQ does not show the messages that a worker holds. */
+export async function readRabbit(host: VirtualHost): Promise<RabbitContents> {
+  const all = (await host.manage('GET', '/definitions/VHOST')) as Definitions;
+  const queues = all.queues.filter((queue) => !queue.auto_delete && !isForDelays(queue.name));
+  const exchanges = all.exchanges.filter(({ name, durable }) => durable && !isForDelays(name));
+  const bindings = all.bindings.filter(
+    ({ source, destination }) => !isForDelays(source) && queues.some(({ name }) => name === destination),
+  );
+  const connection = await connect(host.url);
+  const channel = await connection.createChannel();
+  const messages = [];
+  for (const { name } of queues) messages.push(...(await takeAll(channel, name)));
+  await connection.close();
+  return { queues, exchanges, bindings, messages };
+}
+
+async function takeAll(channel: Channel, queue: string): Promise<RabbitContents['messages']> {
+  const taken: GetMessage[] = [];
+  for (let next = await channel.get(queue); next !== false; next = await channel.get(queue)) taken.push(next);
+  return taken.map(({ fields: { exchange, routingKey, redelivered }, properties, content }) => {
+    return { queue, exchange, routingKey, isRedelivered: redelivered, properties, body: content.toString() };
+  });
+}
+
+export async function writeRabbit(host: VirtualHost, { messages, ...definitions }: RabbitContents): Promise<void> {
+  await host.manage('POST', '/definitions/VHOST', definitions);
+  const connection = await connect(host.url);
+  const channel = await connection.createConfirmChannel();
+  for (const { queue, exchange, routingKey, isRedelivered, properties, body } of messages) {
+    channel.publish(exchange, routingKey, Buffer.from(body), properties);
+    await channel.waitForConfirms();
+    // Such messages come first in their queue. The end of the connection returns them, marked as redelivered.
+    if (isRedelivered) await channel.get(queue);
+  }
+  await connection.close();
+}

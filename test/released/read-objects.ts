@@ -1,0 +1,24 @@
+import type { KubeApi } from '../../tools/cluster/kube-api.ts';
+import { namespace } from './connections.ts';
+import type { StoredObject } from './recording.ts';
+
+const kinds = [
+  ['arpeggio.dev/v1alpha1', 'taskqueues'],
+  ['arpeggio.dev/v1alpha1', 'workerpools'],
+  ['apps/v1', 'deployments'],
+  ['arpeggio.dev/v1alpha1', 'workflows'],
+] as const;
+
+/** The namespace and all objects that the operator manages there, without the fields that an API server sets anew. */
+export async function readObjects(api: KubeApi): Promise<readonly StoredObject[]> {
+  const lists = kinds.map(async ([apiVersion, plural]) => {
+    const list = await api.expect('GET', `/apis/${apiVersion}/namespaces/${namespace}/${plural}`);
+    const { kind, items } = list as { kind: string; items: readonly object[] };
+    return items.map((item) => ({ apiVersion, kind: kind.replace(/List$/, ''), ...item }));
+  });
+  const objects = [await api.expect('GET', `/api/v1/namespaces/${namespace}`), ...(await Promise.all(lists)).flat()];
+  return (objects as { readonly metadata: Readonly<Record<string, unknown>> }[]).map((object) => {
+    const { managedFields: _managed, resourceVersion: _version, ...metadata } = object.metadata;
+    return { ...object, metadata } as unknown as StoredObject;
+  });
+}

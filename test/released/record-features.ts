@@ -1,0 +1,90 @@
+import { startRabbit } from '../support/rabbitmq-process.ts';
+import { launcherOf, noteApplied, withLauncher, type CeleryDeployment } from './celery-deployments.ts';
+import { namespace } from './connections.ts';
+import {
+  canvasIds,
+  celeryConnections,
+  databases,
+  openFeatureLab,
+  shownByDataApi,
+  virtualHost,
+  type FeatureLab,
+} from './feature-lab.ts';
+import * as stages from './feature-stages.ts';
+import { readPostgres, runSql } from './postgres-text.ts';
+import { readRabbit, type VirtualHost } from './rabbit-text.ts';
+import { readObjects } from './read-objects.ts';
+import { writeRecording } from './recording.ts';
+import { readRedis } from './redis-text.ts';
+import { partsOf, type ReleasedParts } from './released-parts.ts';
+import { readValues } from './value-files.ts';
+
+/** Records what the programs in `checkout` store for the features that 0.1.0 did not have. */
+export async function recordFeatures(folder: string, checkout: string): Promise<void> {
+  const parts = await partsOf(checkout);
+  const server = await startRabbit();
+  const rabbit: VirtualHost = {
+    url: `amqp://guest:guest@127.0.0.1:${server.port}/${virtualHost}`,
+    manage: (method, path, body) => server.manage(method, path.replace('VHOST', virtualHost), body),
+  };
+  await rabbit.manage('PUT', '/vhosts/VHOST');
+  const lab = await openFeatureLab(await parts.openWorkflowLab(namespace), rabbit);
+  try {
+    const applied = noteApplied();
+    await reachStages(lab, parts);
+    await write(lab, { parts, applied, folder, checkout });
+  } finally {
+    await Promise.all([lab.stop(), server.stop()]);
+  }
+}
+
+async function reachStages(lab: FeatureLab, parts: ReleasedParts): Promise<void> {
+  const environment = { ARPEGGIO_HISTORY_POSTGRES: lab.postgresUrl };
+  const operator = await parts.startTestOperator(lab.chart, { environment });
+  try {
+    await stages.history(lab);
+    await Promise.all([stages.deadLetters(lab), stages.largeValues(lab, 'bucket'), stages.largeValues(lab, 'volume')]);
+    // These leave dead workers behind, whose tasks the operator would return after a minute.
+    const pools = celeryConnections.map((name) => stages.celeryPool(lab, name));
+    await Promise.all([stages.limits(lab), stages.rabbitMessages(lab), ...pools]);
+  } finally {
+    await operator.stop();
+  }
+  for (const name of celeryConnections) await stages.sendCanvas(lab, name, canvasIds[name].waiting);
+  await runSql(lab.postgresUrl, 'ALTER TABLE arpeggio_past_runs DROP CONSTRAINT refusing');
+}
+
+interface Writing {
+  readonly parts: ReleasedParts;
+  readonly applied: ReadonlyMap<string, CeleryDeployment>;
+  readonly folder: string;
+  readonly checkout: string;
+}
+
+async function write(lab: FeatureLab, { parts, applied, ...place }: Writing): Promise<void> {
+  const dataApi = await parts.startTestDataApi(lab.cluster, '127.7.3.1');
+  const shown = {
+    deadletters: await shownByDataApi(lab, 'deadletters'),
+    pastworkflows: await shownByDataApi(lab, 'pastworkflows'),
+  };
+  await dataApi.stop();
+  // All Celery pools have the same launcher, so it is written once.
+  const [launcher = ''] = [...applied.values()].map(launcherOf);
+  const objects = (await readObjects(lab.cluster.api)).map((object) => {
+    const celery = object.kind === 'Deployment' ? applied.get(object.metadata.name) : undefined;
+    return celery === undefined ? object : withLauncher(celery, 'launcher.txt');
+  });
+  const json = (value: object): string => `${JSON.stringify(value, undefined, 1)}\n`;
+  const commands = await readRedis(lab.redis.url, Object.values(databases));
+  writeRecording(
+    place,
+    { commands, objects },
+    {
+      'launcher.txt': launcher,
+      'rabbitmq.json': json(await readRabbit(lab.rabbit)),
+      'postgres.sql': await readPostgres(lab.postgresUrl),
+      'values.json': json(await readValues(lab)),
+      'shown.json': json(shown),
+    },
+  );
+}

@@ -1,0 +1,70 @@
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { dump, loadAll } from 'js-yaml';
+import { REPOSITORY } from '../../tools/cluster/folders.ts';
+import { laterCheckpoint } from './later-checkpoint.ts';
+import { laterTimes } from './later-times.ts';
+import type { RedisCommand } from './redis-text.ts';
+
+/** How long before the test the state seems to be recorded: for that time the runs had neither operator nor worker. */
+const awayMs = 10_000;
+
+export interface StoredObject {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly metadata: { readonly name: string; readonly namespace?: string; readonly uid?: string };
+  readonly status?: { readonly checkpoint?: string };
+}
+
+/** What a released commit left in Redis and in the cluster. */
+export interface ReleasedState {
+  readonly commands: readonly RedisCommand[];
+  readonly objects: readonly StoredObject[];
+}
+
+/** All times are moved, so that the state seems to be recorded `awayMs` ago. */
+export interface Recording extends ReleasedState {
+  /** Another file of the recording, with its times moved too. */
+  readonly read: (name: string) => string;
+}
+
+/** `folder` is below test/released. */
+export function readRecording(folder: string): Recording {
+  const readFile = (name: string): string => readFileSync(join(import.meta.dirname, folder, name), 'utf8');
+  const recordedAtMs = Date.parse(/^# As they stood at (\S+)/.exec(readFile('objects.yaml'))?.[1] ?? '');
+  const laterSeconds = Math.round((Date.now() - awayMs - recordedAtMs) / 1_000);
+  const later = laterTimes(recordedAtMs, laterSeconds);
+  const read = (name: string): string => later(readFile(name));
+  const lines = readFile('redis.jsonl').trimEnd().split('\n');
+  const commands = lines.map((line) => (JSON.parse(line) as RedisCommand).map(later));
+  const objects = (loadAll(read('objects.yaml')) as (StoredObject | null)[]).filter((object) => object !== null);
+  return { commands, objects: objects.map((object) => withLaterCheckpoint(object, laterSeconds * 1_000)), read };
+}
+
+function withLaterCheckpoint(object: StoredObject, laterMs: number): StoredObject {
+  const { status, metadata } = object;
+  if (status?.checkpoint === undefined) return object;
+  const checkpoint = laterCheckpoint(status.checkpoint, metadata.uid ?? '', laterMs);
+  return { ...object, status: { ...status, checkpoint } };
+}
+
+/** Writes the state and further `files`. `checkout` is the folder in which the released programs ran. */
+export function writeRecording(
+  { folder, checkout }: { readonly folder: string; readonly checkout: string },
+  { commands, objects }: ReleasedState,
+  files: Readonly<Record<string, string>> = {},
+): void {
+  const documents = objects.map((object) => dump(object, { lineWidth: -1, noRefs: true }));
+  const all = {
+    'redis.jsonl': commands.map((command) => `${JSON.stringify(command)}\n`).join(''),
+    'objects.yaml': [`# As they stood at ${new Date().toISOString()}\n`, ...documents].join('---\n'),
+    ...files,
+  };
+  // Tracebacks name the folders of the recording machine, and messages name their sender's host.
+  const anywhere = (text: string): string =>
+    text.replaceAll(checkout, '/app').replaceAll(REPOSITORY, '/app').replaceAll(`@${hostname()}`, '@client');
+  mkdirSync(join(import.meta.dirname, folder), { recursive: true });
+  for (const [name, text] of Object.entries(all))
+    writeFileSync(join(import.meta.dirname, folder, name), anywhere(text));
+}
