@@ -1,6 +1,7 @@
 import type { Redis } from 'ioredis';
 import { LogicalClock } from '#core/celery/logical-clock.ts';
 import { isSameServer, serverText, type RedisAddress } from '#core/connection/redis-address.ts';
+import { AttemptRecord, type NoteBatch } from '#io/attempts/attempt-record.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openConsumer, type WorkerBroker } from '#io/brokers/open-consumer.ts';
@@ -28,6 +29,7 @@ export interface Connections {
   readonly askWhereKnown: AskWhereKnown;
   readonly logicalClock: LogicalClock;
   readonly publishEvents: PublishEvents;
+  readonly writeNotes: (batch: NoteBatch) => Promise<void>;
   close(): Promise<void>;
 }
 
@@ -75,6 +77,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
     askWhereKnown: (asked) => askWhereKnown(client, prefix, { ...asked, podUid }),
     logicalClock,
     publishEvents,
+    writeNotes: (batch) => new AttemptRecord(resultsClient, resultPrefix).write(batch),
     close: async () => {
       values?.close();
       await opened.close();

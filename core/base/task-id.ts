@@ -6,9 +6,9 @@ export type TaskId = string & { readonly [brand]: true };
 /**
  * `Carrier`: the message exists only to call an errback in an unmodified Celery worker. `Note`: there is no message.
  * Our worker stores a note under this id, which tells the operator that the `Message` with the same fields leaves no
- * result.
+ * result. `Record`: there is no message either. Workers of pools store their latest `AttemptNote` under this id.
  */
-export type MessageKind = 'Message' | 'Carrier' | 'Note';
+export type MessageKind = 'Message' | 'Carrier' | 'Note' | 'Record';
 
 /** The content of an id. All numbers are unsigned integers; `run48` is twelve lower-case hex digits. */
 export interface TaskIdFields {
@@ -29,8 +29,8 @@ export const maxStep = 0xfffff;
 export const maxMember = 0xffffff;
 export const maxAttempt = 0xffff;
 
-const kindBits: Record<MessageKind, number> = { Message: 0, Carrier: 1, Note: 2 };
-const kinds: readonly MessageKind[] = ['Message', 'Carrier', 'Note'];
+const kindBits: Record<MessageKind, number> = { Message: 0, Carrier: 1, Note: 2, Record: 3 };
+const kinds: readonly MessageKind[] = ['Message', 'Carrier', 'Note', 'Record'];
 
 /**
  * Encodes the fields as a UUIDv8 (RFC 9562 §5.8), from which `decodeTaskId` reads them back. Its 122 free bits hold, in
@@ -50,7 +50,7 @@ export function encodeTaskId(fields: TaskIdFields): TaskId {
 
 const shape = /^([0-9a-f]{8})-([0-9a-f]{4})-8([0-9a-f]{3})-([89ab][0-9a-f]{3})-([0-9a-f]{12})$/;
 
-/** Returns undefined for an id from another client, or of a kind that this version does not know. */
+/** Returns undefined for an id from another client. */
 export function decodeTaskId(id: string): TaskIdFields | undefined {
   const match = shape.exec(id);
   if (match === null) return undefined;
@@ -76,6 +76,12 @@ export function decodeTaskId(id: string): TaskIdFields | undefined {
 export function noteIdOf(id: string): TaskId | undefined {
   const fields = decodeTaskId(id);
   return fields?.kind === 'Message' ? encodeTaskId({ ...fields, kind: 'Note' }) : undefined;
+}
+
+/** The id of the latest note about this message's attempts; undefined when the id is not that of a `Message`. */
+export function recordIdOf(id: string): TaskId | undefined {
+  const fields = decodeTaskId(id);
+  return fields?.kind === 'Message' ? encodeTaskId({ ...fields, kind: 'Record' }) : undefined;
 }
 
 /** The first 48 bits of a Workflow's UID: its first twelve hex digits. */

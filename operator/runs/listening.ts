@@ -4,6 +4,7 @@ import { deliver } from './deliver.ts';
 import type { RunDriver } from './driver/run-driver.ts';
 import { doubtLost } from './lost-runs.ts';
 import { InboxRoom } from './memory/inbox-room.ts';
+import { HoldersWord } from './missing-messages/holders-word.ts';
 import { Sweep } from './missing-messages/sweep.ts';
 import type { Router } from './ports/route.ts';
 import type { RunPorts } from './ports/run-ports.ts';
@@ -28,6 +29,7 @@ export class Listening {
   readonly room: InboxRoom;
   readonly #ports: RunPorts;
   readonly #options: ListeningOptions;
+  readonly #holders: HoldersWord;
   readonly #sweep: Sweep;
   #hearing: Hearing | undefined;
   #stopSweeping: () => void = () => undefined;
@@ -40,8 +42,17 @@ export class Listening {
     this.#ports = ports;
     this.#options = options;
     this.room = new InboxRoom(ports.seenBytes, ports.memory?.seen);
-    const heard = (id: string, text: string): void => this.#deliver(id, text);
-    this.#sweep = new Sweep(ports, { drivers: () => options.drivers.values(), heard, room: this.room });
+    const find = (run48: string): RunDriver | undefined => options.drivers.get(run48);
+    this.#holders = new HoldersWord(ports, {
+      find,
+      deliver: (id, text) => deliver({ id, text }, find, ports),
+      sweepSoon: () => this.sweepSoon(),
+    });
+    this.#sweep = new Sweep(ports, {
+      drivers: () => options.drivers.values(),
+      holders: this.#holders,
+      room: this.room,
+    });
   }
 
   begin(): void {
@@ -87,11 +98,7 @@ export class Listening {
   /** Takes in an announced result. If there is no room for it, a sweep finds it later. */
   #hear(id: string, text: string): void {
     if (this.room.isFull || !this.#sweep.mayFetch(text.length)) this.sweepSoon();
-    else this.#deliver(id, text);
-  }
-
-  #deliver(id: string, text: string): void {
-    deliver({ id, text }, (run48) => this.#options.drivers.get(run48), this.#ports);
+    else this.#holders.hear(id, text);
   }
 
   async #sweepOnce({ everything }: { readonly everything: boolean }): Promise<void> {

@@ -12,9 +12,11 @@ from __future__ import annotations
 
 from typing import Any, Iterator
 
-from celery.worker import request, state
+from celery.worker import control, request, state
 
 from .app_import import find_app_or_refuse
+from .attempts.replacement import replace_and_mark
+from .attempts.stopping import OwnRevocations
 from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
 from .on_rabbitmq.intake import RabbitIntake
@@ -31,6 +33,7 @@ from .worker_parts import WorkerParts
 
 def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _in_every_worker(parts)
+    yield from _for_the_record_of_attempts(parts)
     yield from _in_the_result_store(parts)
     if isinstance(parts.intake, RedisIntake):
         yield from _on_redis(parts.intake)
@@ -49,12 +52,24 @@ def _in_every_worker(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.worker.consumer:Consumer.create_task_handler', restore_task_names)
     yield wrap('celery.worker.request:Request.__init__', parts.guard.note_request)
     yield wrap('celery.worker.worker:WorkController._process_task', parts.admission.admit)
-    yield wrap('celery.worker.request:task_ready', parts.work.count_end)
+    yield wrap('celery.worker.request:task_ready', parts.work.count_end, parts.attempts.note_return)
     yield change('celery.worker.request:create_request_cls.__defaults__', _with_new_task_ready)
     for name in ('active_requests', 'reserved_requests', 'revoked', 'total_count', 'should_stop', 'should_terminate'):
         yield rely_on(f'celery.worker.state:{name}')
     yield rely_on('celery.worker.state:task_ready')
     yield rely_on('celery.worker.request:Request._context')
+
+
+def _for_the_record_of_attempts(parts: WorkerParts) -> Iterator[Replacement]:
+    yield wrap('celery.worker.request:Request.on_accepted', parts.attempts.note_start)
+    yield wrap('celery.worker.request:Request.on_failure', parts.attempts.note_exception)
+    yield wrap('celery.worker.request:Request.on_timeout', parts.attempts.note_timeout)
+    yield wrap('celery.worker.request:Request._announce_revoked', parts.attempts.note_revoked)
+    yield wrap('celery.app.task:Task.replace', replace_and_mark)
+    if hasattr(control, '_revoke'):
+        revocations = OwnRevocations()
+        yield wrap('celery.worker.control:_revoke', revocations.revoke)
+        yield wrap('celery.backends.base:Backend.mark_as_revoked', revocations.store_if_held)
 
 
 def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:

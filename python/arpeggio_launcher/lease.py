@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import threading
 import time
 from dataclasses import dataclass, field
 
@@ -14,7 +15,6 @@ from .books_of_held_messages import Books
 from .intake import Intake, routing_key_of
 from .orders import Orders
 from .pod import Pod
-from .pod_status import log
 from .servers import REDIS_ERRORS
 from .suspects.isolation import Isolation
 from .work_done import WorkDone
@@ -33,23 +33,29 @@ class Lease:
     # See `unsafe_settings.py`.
     concerns: dict[str, list[str]] = field(default_factory=dict)
 
+    _renewed_at: float = 0
+    _has_ended: bool = False
+    _exchanging: threading.Lock = field(default_factory=threading.Lock)
+
     def renew(self, **_: object) -> None:
+        self._renewed_at = time.monotonic()
         report = self._report()
         with contextlib.suppress(*REDIS_ERRORS):
-            self._exchange(report)
+            with self._exchanging:
+                if not self._has_ended:
+                    self._exchange(report)
             self.intake.return_left_behind()
         with contextlib.suppress(*REDIS_ERRORS):
             self.isolation.acquit_ended()
 
-    def renew_for_ever(self) -> None:
-        while True:
-            try:
-                self.renew()
-            except RuntimeError:
-                pass  # The worker changed a set while it was read here.
-            except Exception as error:  # Without its lease, a worker that lives looks dead.
-                log(f'the worker could not report what it does: {error!r}')
-            time.sleep(RENEW_SECONDS)
+    def renew_if_due(self) -> None:
+        """For times in which Celery sends no heartbeats, each of which would renew the lease."""
+        if time.monotonic() - self._renewed_at >= RENEW_SECONDS:
+            self.renew()
+
+    def end(self) -> None:
+        with self._exchanging:
+            self._has_ended = True
 
     def _report(self) -> str:
         is_resting = self.orders.must_rest() and not self.intake.may_still_receive()

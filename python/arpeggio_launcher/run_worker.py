@@ -6,6 +6,7 @@ import functools
 import os
 import sys
 import threading
+import time
 from typing import Any, Callable
 
 import celery.bin.celery as celery_program
@@ -18,6 +19,7 @@ from .celery_replacements import replacements_for
 from .devices import Devices
 from .hang_guard import HangGuard
 from .image_check import refuse_release
+from .intake import is_shutting_down
 from .large_values.arguments import LargeArguments
 from .large_values.volume import Volume
 from .lease import RENEW_SECONDS
@@ -25,7 +27,7 @@ from .pod import Pod
 from .pod_status import log, mark_online
 from .replacing import missing_targets, replace_all
 from .running_tasks import has_task
-from .servers import Servers
+from .servers import REDIS_ERRORS, Servers
 from .stall_watch import watch_for_stall
 from .unsafe_settings import concerns_of
 from .worker_parts import WorkerParts
@@ -39,8 +41,8 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
     servers = Servers(pod, os.environ)
     os.environ.update(servers.variables())
     books = open_books(pod, servers)
+    parts = WorkerParts(pod, servers, books, guard)
     try:
-        parts = WorkerParts(pod, servers, books, guard)
         replacements = list(replacements_for(parts))
         missing = missing_targets(replacements)
         if missing:
@@ -50,6 +52,8 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
         sys.argv = command_of(pod, words)
         return celery_program.main()
     finally:
+        parts.record.write()
+        parts.lease.end()
         books.close()
 
 
@@ -84,10 +88,24 @@ def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
     _start_thread(parts.guard.pulse_for_ever, has_task)
     parts.lease.renew()
     mark_online()
-    # Users may switch heartbeats off or make them rare. The pool solo sends none while it runs a task.
-    if parts.pod.pool_type == 'solo' or not sender.heart or sender.heart.interval > RENEW_SECONDS:
-        _start_thread(parts.lease.renew_for_ever)
+    _start_thread(_keep_in_touch, parts, sender)
+    _start_thread(parts.record.write_for_ever)
     _start_thread(watch_for_stall, parts.intake, sender, parts.pod.options.get('idleSeconds') or 30)
+
+
+def _keep_in_touch(parts: WorkerParts, consumer: Consumer) -> None:
+    # Users may switch heartbeats off or make them rare. The pool solo sends none while it runs a task.
+    has_heart = parts.pod.pool_type != 'solo' and consumer.heart and consumer.heart.interval <= RENEW_SECONDS
+    while True:
+        time.sleep(RENEW_SECONDS / 4)
+        try:
+            if not has_heart or is_shutting_down():
+                parts.lease.renew_if_due()
+            parts.withdrawals.stop_unreached(consumer)
+        except (*REDIS_ERRORS, RuntimeError):
+            pass  # The last: the worker changed a set while it was read here.
+        except Exception as error:  # Without its lease, a worker that lives looks dead.
+            log(f'the worker could not report what it does: {error!r}')
 
 
 def _start_thread(target: Callable[..., None], *args: object) -> None:

@@ -90,6 +90,51 @@ VOLUME_TROUBLES = {
     },
 }
 
+# The record of attempts (core/attempts/attempt-note.ts). Its keys stand below the prefix of the results.
+RECORD_KEY = "arp:record"
+RECORD_BYTES_KEY = "arp:record:bytes"
+RESULT_KEY = "celery-task-meta-"
+REPLACES_HEADER = "arpeggio_replaces"
+NOTE_KEPT_MS = {
+    "Begun": 15000,
+    "Returned": 15000,
+    "Raised": 15000,
+    "Retrying": 15000,
+    "Requeued": 15000,
+    "Unstored": 86400000,
+    "Ignored": 86400000,
+    "Rejected": 86400000,
+    "Stopped": 86400000,
+    "Replaced": 604800000,
+}
+NOTE_BATCH_MS = 250
+TELL_BEGUN_AFTER_MS = 1000
+REPEAT_BEGUN_MS = 3000
+MOST_ERROR_CHARACTERS = 200
+MOST_NOTES_IN_BATCH = 500
+MOST_WAITING_NOTES = 20000
+WRITE_NOTES_LUA = r"""
+local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
+for at = 3, #KEYS do
+  local note, beganAtMs, keptMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
+  local before = redis.call('GET', KEYS[at]) or ''
+  if (tonumber(string.match(before, '"beganAtMs":(%d+)')) or 0) <= beganAtMs then
+    redis.call('SET', KEYS[at], note, 'PX', keptMs)
+    if note ~= before then redis.call('PUBLISH', KEYS[at], note) end
+  end
+end
+if batch == '' then return end
+if redis.call('LPUSH', record, batch) == 1 then redis.call('DEL', bytesKey) end
+local bytes = redis.call('INCRBY', bytesKey, #batch)
+while bytes > 4194304 do
+  local oldest = redis.call('RPOP', record)
+  if not oldest then break end
+  bytes = redis.call('DECRBY', bytesKey, #oldest)
+end
+redis.call('EXPIRE', record, 86400)
+redis.call('EXPIRE', bytesKey, 86400)
+"""
+
 # The functions with which all workers keep the limits of queues (core/traffic/traffic-script.ts)
 QUEUE_RULES_LUA = r"""
 local function countPlaces(places, most, time)

@@ -6,6 +6,9 @@ import os
 from urllib.parse import urlsplit
 
 from .app_settings import AppSettings
+from .attempts.observer import AttemptObserver
+from .attempts.record import Record
+from .attempts.stopping import Withdrawals
 from .books_of_held_messages import Books
 from .hang_guard import HangGuard
 from .intake import Intake
@@ -38,7 +41,10 @@ class WorkerParts:
             if servers.is_rabbitmq
             else RedisIntake(pod, books, orders, isolation, self.settings.merged['broker_transport_options'])
         )
-        self.admission = Admission(pod.slots, books, orders, self.intake, isolation, self.work)
+        self.record = Record(servers.connect_to_results(), servers.results_prefix)
+        self.attempts = AttemptObserver(self.record, self.intake, pod.node_name)
+        self.withdrawals = Withdrawals(books, orders)
+        self.admission = Admission(pod.slots, books, self.withdrawals, self.intake, isolation, self.work)
         self.lease = Lease(pod, books, orders, self.intake, isolation, self.work)
 
 

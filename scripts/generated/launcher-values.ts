@@ -1,13 +1,16 @@
+import { keptMs, noteLimits, noteTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
 import { limits } from '#core/base/limits.ts';
 import * as largeValue from '#core/celery/large-value.ts';
 import { celeryReleases, unfitExitCode } from '#core/celery/launcher-terms.ts';
 import { usualPriorityLists } from '#core/celery/queue-key.ts';
 import { MOST_DEATHS } from '#core/celery/redelivery.ts';
+import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import * as message from '#core/celery/task-message.ts';
 import { booksPrefix } from '#core/connection/amqp-broker.ts';
 import { goneValue, otherRefusals, refusalsOfStores } from '#core/connection/value-store-refusals.ts';
 import { valueVolumePath, volumeTroubles } from '#core/connection/value-volume.ts';
 import { trafficFunctions } from '#core/traffic/traffic-script.ts';
+import { recordBytesKey, recordKey, writeNotesScript } from '#io/attempts/attempt-record.ts';
 import { BrokerKeys, DEAD_LETTERS } from '#io/brokers/broker-keys.ts';
 import { REPORTED } from '#io/brokers/redis/celery-books.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
@@ -69,6 +72,20 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     STORE_WAYS_OUT: refusalsOfStores,
     OTHER_WAYS_OUT: otherRefusals,
     VOLUME_TROUBLES: volumeTroubles,
+  },
+  'The record of attempts (core/attempts/attempt-note.ts). Its keys stand below the prefix of the results.': {
+    RECORD_KEY: recordKey,
+    RECORD_BYTES_KEY: recordBytesKey,
+    RESULT_KEY: resultKeyPrefix,
+    REPLACES_HEADER: replacesHeader,
+    NOTE_KEPT_MS: keptMs,
+    NOTE_BATCH_MS: noteTimes.batchMs,
+    TELL_BEGUN_AFTER_MS: noteTimes.tellBegunAfterMs,
+    REPEAT_BEGUN_MS: noteTimes.repeatBegunMs,
+    MOST_ERROR_CHARACTERS: noteLimits.errorCharacters,
+    MOST_NOTES_IN_BATCH: noteLimits.inBatch,
+    MOST_WAITING_NOTES: noteLimits.waiting,
+    WRITE_NOTES_LUA: writeNotesScript,
   },
   'The functions with which all workers keep the limits of queues (core/traffic/traffic-script.ts)': {
     QUEUE_RULES_LUA: trafficFunctions,

@@ -104,7 +104,7 @@ export class CeleryWorkflows {
     const db = dbOf(redisUrl);
     const prefix = amqp === undefined ? keyPrefix : `arp:amqp:${amqp.vhost}:`;
     const books = operatorBrokerOnRedis({ client: redis, db, prefix, openSubscriber, settleMs: 0 });
-    const rabbit = amqp === undefined ? undefined : onRabbit(amqp, { books, client: redis, prefix });
+    const rabbit = amqp === undefined ? undefined : onRabbit(amqp, { books, client: redis, prefix, settleMs: 0 });
     const broker = rabbit ?? books;
     const results = new RedisResultStore({ client: redis, openSubscriber, prefix: resultKeyPrefix });
     const hearsShutdowns = Promise.withResolvers<undefined>();

@@ -1,3 +1,4 @@
+import { endOf } from '#core/attempts/attempt-end.ts';
 import type { ResultMeta } from '#core/celery/result-meta.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { markRequeued } from '#core/celery/redelivery.ts';
@@ -8,6 +9,7 @@ import type { SettleContext } from '#core/execution/settle-context.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
+import { AttemptNotes } from './attempt-notes.ts';
 import { settleUnreadable } from './unreadable-message.ts';
 import { carry } from './carry.ts';
 import { perform } from './perform.ts';
@@ -43,6 +45,7 @@ export interface InHandOptions {
 export class InHand {
   readonly #options: InHandOptions;
   readonly #settler: Settler;
+  readonly #notes: AttemptNotes | undefined;
   readonly #context: Omit<SettleContext, 'nowMs'>;
   #busy = 0;
   /**
@@ -61,6 +64,8 @@ export class InHand {
     this.#options = options;
     const { ports, settings } = options;
     this.#settler = new Settler(ports);
+    const write = ports.writeNotes;
+    this.#notes = write && new AttemptNotes({ ...ports, write, worker: settings.hostname });
     const arityOf = (task: string): number | undefined => ports.tasks.get(task)?.arity;
     const defaultsOf = (task: string): TaskInfo | undefined => ports.tasks.get(task);
     this.#context = { newId: ports.newId, arityOf, defaultsOf, origin: settings.hostname };
@@ -106,6 +111,7 @@ export class InHand {
     const isClean = await idle;
     stop();
     this.#isCut = !isClean;
+    this.#notes?.close();
     return isClean;
   }
 
@@ -127,7 +133,9 @@ export class InHand {
     this.#options.ports.lease.hasRoomFor?.(this.#atOnce.size === 0 ? undefined : this.atOnce);
   }
 
-  #release({ tag }: Delivery): void {
+  #release(delivery: Delivery): void {
+    const { tag } = delivery;
+    this.#notes?.ended(delivery);
     const { ports, runs, onRelease } = this.#options;
     this.#busy -= 1;
     if (this.#atOnce.delete(tag)) this.#tellRoom();
@@ -140,6 +148,7 @@ export class InHand {
   async #handle(delivery: Delivery, received: Begun): Promise<void> {
     const { ports, runs, events } = this.#options;
     const beganMs = ports.nowMs();
+    if (received.todo === 'Run' || received.todo === 'End') this.#notes?.began(delivery, received.message);
     switch (received.todo) {
       case 'Bury': {
         const { code, message } = received.error;
@@ -179,7 +188,10 @@ export class InHand {
     const isLost = runs.takeLost(delivery.tag);
     if (this.#isCut || (isLost && outcome.kind !== 'Succeeded')) return;
     if (settings.tellsFailures !== false) tellFailure(ports.log, message, outcome);
-    const tell = (ended?: ResultMeta): void => events.ended(message, outcome, { ended, beganMs });
+    const tell = (ended?: ResultMeta): void => {
+      events.ended(message, outcome, { ended, beganMs });
+      this.#notes?.ended(delivery, endOf(outcome, { isRetried: ended?.status === 'RETRY', nowMs: ports.nowMs() }));
+    };
     if (outcome.kind === 'Requeued') {
       tell();
       return this.#toTheBack(delivery, markRequeued(delivery.text) ?? delivery.text);

@@ -1,5 +1,6 @@
 import type { CeleryEvent } from '#core/celery/event.ts';
 import type { LogicalClock } from '#core/celery/logical-clock.ts';
+import type { NoteBatch } from '#io/attempts/attempt-record.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import type { AskWhereKnown } from '#io/brokers/task-places.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
@@ -77,6 +78,8 @@ export interface WorkerPorts extends WorkerClock {
   /** Left out, like `publishEvents`, where nobody can listen. */
   readonly heart?: Heart;
   readonly publishEvents?: PublishEvents;
+  /** Writes to the record of attempts. Left out where nobody can read it. */
+  readonly writeNotes?: (batch: NoteBatch) => Promise<void>;
   /** Called when remote control asks the program to end. */
   readonly onShutDown?: () => void;
   /** Default: no other worker knows a task that this worker does not know. */

@@ -30,7 +30,7 @@ export function observeResult(
   payloadLimits: Pick<PayloadLimits, 'resultBytes'>,
 ): ObservedResult | undefined {
   const fields = decodeTaskId(id);
-  if (fields === undefined || fields.kind === 'Carrier') return undefined;
+  if (fields === undefined || fields.kind === 'Carrier' || fields.kind === 'Record') return undefined;
   const observation = fields.kind === 'Note' ? withoutResult(fields) : observationOf(fields, stored, payloadLimits);
   return observation === undefined ? undefined : { run48: fields.run48, round: fields.round, observation };
 }

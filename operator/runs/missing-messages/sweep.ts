@@ -3,6 +3,7 @@ import { mayHaveEnded, resultBytesOf, saysEnded } from '#core/celery/result-meta
 import { limits } from '#core/base/limits.ts';
 import { taskIdOf } from '#core/workflow/publish/message.ts';
 import type { ResultGlance } from '#io/results/result-store.ts';
+import type { HoldersWord } from './holders-word.ts';
 import { MissingMessages } from './missing-messages.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import type { InboxRoom } from '../memory/inbox-room.ts';
@@ -27,8 +28,8 @@ interface Ready {
 
 export interface SweepParts {
   readonly drivers: () => Iterable<RunDriver>;
-  /** Called with each result that was found. */
-  readonly heard: (id: string, text: string) => void;
+  /** Hears each result that was found, and knows what workers say about attempts without one. */
+  readonly holders: HoldersWord;
   /** While it is full the sweep waits, and further results stay in the store. */
   readonly room: InboxRoom;
 }
@@ -37,16 +38,16 @@ export interface SweepParts {
 export class Sweep {
   readonly #ports: RunPorts;
   readonly #drivers: () => Iterable<RunDriver>;
-  readonly #heard: (id: string, text: string) => void;
+  readonly #holders: HoldersWord;
   readonly #room: InboxRoom;
   readonly #missingMessages: MissingMessages;
   #isRunning = false;
   #again = false;
 
-  constructor(ports: RunPorts, { drivers, heard, room }: SweepParts) {
+  constructor(ports: RunPorts, { drivers, holders, room }: SweepParts) {
     this.#ports = ports;
     this.#drivers = drivers;
-    this.#heard = heard;
+    this.#holders = holders;
     this.#room = room;
     this.#missingMessages = new MissingMessages(ports);
   }
@@ -99,14 +100,19 @@ export class Sweep {
     });
     const silent: Outstanding[] = [];
     for (let at = 0; at < outstanding.length; at += keysPerCall) {
-      silent.push(...(await this.#look(outstanding.slice(at, at + keysPerCall))));
+      silent.push(...(await this.#unexplained(outstanding.slice(at, at + keysPerCall))));
     }
     if (everything) return;
-    // The result is read last, because a worker may have stored it while the queues were searched.
+    // Result and note are read last, because a worker may have stored them while the queues were searched.
     const missing = await this.#missingMessages.among(silent);
     if (missing.length === 0) return;
-    const stillSilent = new Set(await this.#look(missing.map((each) => each.outstanding)));
+    const stillSilent = new Set(await this.#unexplained(missing.map((each) => each.outstanding)));
     for (const each of missing) if (stillSilent.has(each.outstanding)) reportMissingMessage(each);
+  }
+
+  /** The attempts that have no result, and of which no worker says that it has or had them. */
+  async #unexplained(batch: readonly Outstanding[]): Promise<readonly Outstanding[]> {
+    return this.#holders.unaccounted(await this.#look(batch));
   }
 
   /** Hands on the results of attempts that ended, and returns the attempts that did not. */
@@ -124,7 +130,7 @@ export class Sweep {
       const texts = await this.#ports.results.read(part.map(({ outstanding }) => outstanding.id));
       part.forEach(({ outstanding: each }, index) => {
         const text = texts[index];
-        if (text !== undefined && saysEnded(text)) this.#heard(each.id, text);
+        if (text !== undefined && saysEnded(text)) this.#holders.hear(each.id, text);
         else silent.push(each);
       });
     }

@@ -17,9 +17,9 @@ from celery.worker.request import Request
 from celery.worker.worker import WorkController
 
 from .. import shared_with_operator as shared
+from ..attempts.stopping import Withdrawals
 from ..books_of_held_messages import Books
 from ..intake import Intake
-from ..orders import Orders
 from ..pod_status import log
 from ..servers import REDIS_ERRORS
 from ..work_done import WorkDone
@@ -40,7 +40,7 @@ class NotRun:
 class Admission:
     slots: int
     books: Books
-    orders: Orders
+    withdrawals: Withdrawals
     intake: Intake
     isolation: Isolation
     work: WorkDone
@@ -62,7 +62,7 @@ class Admission:
         if error:
             self._fail(request, error)
             return False
-        if self._is_withdrawn(request):
+        if self.withdrawals.includes(request):
             state.revoked.add(request.id)  # So Celery does not run it.
         suspicion = isolation.suspicion_in(headers)
         if suspicion or isolation.running or isolation.waiting:
@@ -74,11 +74,6 @@ class Admission:
         if suspicion:
             isolation.running[request] = suspicion
         return True
-
-    def _is_withdrawn(self, request: Request) -> bool:
-        if not self.orders.has_withdrawn:
-            return False
-        return self.books.client.zscore(self.books.prefix + shared.WITHDRAWN_KEY, request.id) is not None
 
     def _others_beside(self, request: Request) -> int:
         return sum(

@@ -1,0 +1,68 @@
+import type { Redis } from 'ioredis';
+import { keptMs, noteLimits, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { redisScript } from '../redis/redis-script.ts';
+
+/** What a worker writes at once. */
+export interface NoteBatch {
+  /** For the record of all attempts. */
+  readonly notes: readonly AttemptNote[];
+  /** For the operator: the latest note about tasks of Workflows, by the id under which it looks for it. */
+  readonly latest: ReadonlyMap<string, AttemptNote>;
+}
+
+/** Below the prefix of the results: a list of JSON arrays of notes, the newest first, and the sum of their lengths. */
+export const recordKey = 'arp:record';
+export const recordBytesKey = 'arp:record:bytes';
+
+/**
+ * ARGV: the batch or nothing, then for each further key a note, when its attempt began, and how long to keep it. Those
+ * keys are named and announced like results, so the operator hears of them on its one subscription.
+ */
+export const writeNotesScript = `
+local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
+for at = 3, #KEYS do
+  local note, beganAtMs, keptMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
+  local before = redis.call('GET', KEYS[at]) or ''
+  if (tonumber(string.match(before, '"beganAtMs":(%d+)')) or 0) <= beganAtMs then
+    redis.call('SET', KEYS[at], note, 'PX', keptMs)
+    if note ~= before then redis.call('PUBLISH', KEYS[at], note) end
+  end
+end
+if batch == '' then return end
+if redis.call('LPUSH', record, batch) == 1 then redis.call('DEL', bytesKey) end
+local bytes = redis.call('INCRBY', bytesKey, #batch)
+while bytes > ${noteLimits.recordBytes} do
+  local oldest = redis.call('RPOP', record)
+  if not oldest then break end
+  bytes = redis.call('DECRBY', bytesKey, #oldest)
+end
+redis.call('EXPIRE', record, 86400)
+redis.call('EXPIRE', bytesKey, 86400)
+`;
+
+const writeNotes = redisScript(writeNotesScript);
+
+/** The record of attempts, in the Redis of the results. */
+export class AttemptRecord {
+  readonly #client: Redis;
+  readonly #prefix: string;
+
+  /** `prefix` is the connection's `resultKeyPrefix`. */
+  constructor(client: Redis, prefix: string) {
+    this.#client = client;
+    this.#prefix = prefix;
+  }
+
+  async write({ notes, latest }: NoteBatch): Promise<void> {
+    const start = resultPlaces(this.#prefix)[0] + resultKeyPrefix;
+    const keys = [
+      this.#prefix + recordKey,
+      this.#prefix + recordBytesKey,
+      ...[...latest.keys()].map((id) => start + id),
+    ];
+    const each = [...latest.values()].flatMap((note) => [JSON.stringify(note), note.beganAtMs, keptMs[note.attempt]]);
+    await writeNotes.run(this.#client, keys, [notes.length === 0 ? '' : JSON.stringify(notes), ...each]);
+  }
+}

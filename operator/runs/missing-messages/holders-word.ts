@@ -1,0 +1,99 @@
+import { decodeNote, isNoteText, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { errorText } from '#core/base/error-text.ts';
+import { decodeTaskId, encodeTaskId, recordIdOf, type TaskIdFields } from '#core/base/task-id.ts';
+import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
+import { endsStep, goesOn, observeNote } from '#core/workflow/decide/observe-note.ts';
+import { slotStateAt } from '#core/workflow/state/slots.ts';
+import type { RunPorts } from '../ports/run-ports.ts';
+import type { DrivenRun } from '../run/driven-run.ts';
+import type { Outstanding } from '../run/outstanding.ts';
+
+export interface HoldersWordParts {
+  readonly find: (run48: string) => DrivenRun | undefined;
+  /** Hands a stored result to its run. */
+  readonly deliver: (id: string, text: string) => void;
+  /** Asks for a look at all results. */
+  readonly sweepSoon: () => void;
+}
+
+/**
+ * Takes in what workers of pools say about the attempts that they have (`core/attempts/attempt-note.ts`). Their word
+ * comes before anything that is inferred from queues or from silence. Other workers write no notes, so for their tasks
+ * nothing happens here.
+ */
+export class HoldersWord {
+  readonly #ports: Pick<RunPorts, 'results' | 'log'>;
+  readonly #parts: HoldersWordParts;
+
+  constructor(ports: Pick<RunPorts, 'results' | 'log'>, parts: HoldersWordParts) {
+    this.#ports = ports;
+    this.#parts = parts;
+  }
+
+  /** Takes in the text of a result or of a note. */
+  hear(id: string, text: string): void {
+    if (isNoteText(text)) this.#inBackground(this.#hearNote(id, text));
+    else if (isRevokedByAnybody(text)) this.#inBackground(this.#hearRevoked(id, text));
+    else this.#parts.deliver(id, text);
+  }
+
+  /** Acts on the notes about attempts without a result, and returns the attempts that no note accounts for. */
+  async unaccounted(silent: readonly Outstanding[]): Promise<readonly Outstanding[]> {
+    if (silent.length === 0) return silent;
+    const notes = await this.#notesOf(silent.map(({ id }) => id));
+    const ending: Promise<void>[] = [];
+    const others = silent.filter(({ id, driver, slot }, index) => {
+      const [note, fields] = [notes[index], decodeTaskId(id)];
+      if (note === undefined || fields === undefined) return true;
+      if (endsStep(note)) ending.push(this.#end(fields, note));
+      // Each start that is observed gives the task its full timeLimit again.
+      else if (goesOn(note) && slotStateAt(driver.run.view.state.slots, slot) !== 'Running')
+        this.#observe(fields, note);
+      return !endsStep(note) && !goesOn(note);
+    });
+    await Promise.all(ending);
+    return others;
+  }
+
+  async #hearNote(id: string, text: string): Promise<void> {
+    const [fields, note] = [decodeTaskId(id), decodeNote(text)];
+    if (fields?.kind !== 'Record' || note === undefined || this.#parts.find(fields.run48) === undefined) return;
+    if (endsStep(note)) await this.#end(fields, note);
+    else this.#observe(fields, note);
+  }
+
+  /** A task may store a result by itself and then raise Ignore. So a note ends a step only if there is no result. */
+  async #end(fields: TaskIdFields, note: AttemptNote): Promise<void> {
+    const [result] = await this.#ports.results.glance([encodeTaskId({ ...fields, kind: 'Message' })]);
+    const isRevocation = note.attempt === 'Stopped' && statusOf(result?.head ?? '') === 'REVOKED';
+    if (result === undefined || isRevocation || !mayHaveEnded(result.head)) this.#observe(fields, note);
+    else this.#parts.sweepSoon();
+  }
+
+  async #hearRevoked(id: string, text: string): Promise<void> {
+    const [note] = await this.#notesOf([id]);
+    if (note?.attempt !== 'Begun') this.#parts.deliver(id, text);
+  }
+
+  #observe(fields: TaskIdFields, note: AttemptNote): void {
+    const [driver, observation] = [this.#parts.find(fields.run48), observeNote(fields, note)];
+    if (observation !== undefined && driver?.run.identity.round === fields.round) driver.observe(observation);
+  }
+
+  async #notesOf(ids: readonly string[]): Promise<readonly (AttemptNote | undefined)[]> {
+    return (await this.#ports.results.read(ids.map((id) => recordIdOf(id) ?? id))).map(decodeNote);
+  }
+
+  #inBackground(work: Promise<void>): void {
+    work.catch((error: unknown) => {
+      this.#ports.log.warn({ error: errorText(error) }, 'could not read what became of a task; a sweep will find it');
+    });
+  }
+}
+
+/** Celery's workers store REVOKED for every id that they are told to revoke, also if another worker runs the task. */
+function isRevokedByAnybody(text: string): boolean {
+  if (statusOf(text) !== 'REVOKED') return false;
+  const stored = decodeResultMeta(text);
+  return stored.ok && stored.value.worker === undefined;
+}

@@ -1,0 +1,102 @@
+"""Tells the record when the tasks of this worker begin, and how they end. All of it runs in the main process."""
+
+from __future__ import annotations
+
+import time
+from typing import Any, Callable
+
+from billiard.einfo import ExceptionInfo
+from celery.app import trace
+from celery.worker.request import Request
+
+from ..intake import Intake
+from ..pod_status import log
+from .endings import ending_of
+from .record import Attempt, Record
+from .step_ids import replaced_step_of
+
+# Later releases store a result if the message asks for it, which those of Workflows do.
+OBEYS_MESSAGE = hasattr(trace, 'get_actual_ignore_result')
+
+
+class AttemptObserver:
+    """A request has the attribute `arpeggio_attempt` from its start on, and `arpeggio_ends` once it is ending."""
+
+    def __init__(self, record: Record, intake: Intake, node_name: str) -> None:
+        self._record = record
+        self._intake = intake
+        self._node_name = node_name
+
+    def note_start(self, on_accepted: Callable[..., Any], request: Request, *args: Any, **kwargs: Any) -> Any:
+        # With prefork, the end of a short task may be heard before its start.
+        if not hasattr(request, 'arpeggio_attempt'):
+            self._record.began(self._attempt_of(request))
+        return on_accepted(request, *args, **kwargs)
+
+    def note_return(self, task_ready: Callable[..., Any], request: Request, *args: Any, **kwargs: Any) -> Any:
+        """Celery calls this at every end. The other ends have said before that they are under way."""
+        if not hasattr(request, 'arpeggio_ends'):
+            request.arpeggio_ends = True
+            is_unstored = request.task.ignore_result and not (OBEYS_MESSAGE and _asks_for_result(request))
+            self._record.ended(self._attempt_of(request), 'Unstored' if is_unstored else 'Returned')
+        return task_ready(request, *args, **kwargs)
+
+    def note_exception(
+        self, on_failure: Callable[..., Any], request: Request, info: ExceptionInfo, *args: Any, **kwargs: Any
+    ) -> Any:
+        error = info.exception
+        error = error.exc if type(error).__name__ == 'ExceptionWithTraceback' else error
+        if type(error).__name__ == 'Terminated':
+            state, details = 'Stopped', {'error': 'terminated'}
+        else:
+            state, details = _ending_or_raised(error)
+        return self._end(request, state, details, lambda: on_failure(request, info, *args, **kwargs))
+
+    def note_timeout(self, on_timeout: Callable[..., Any], request: Request, soft: bool, timeout: float) -> Any:
+        if soft:
+            return on_timeout(request, soft, timeout)
+        details = {'error': f'TimeLimitExceeded({timeout})'}
+        return self._end(request, 'Raised', details, lambda: on_timeout(request, soft, timeout))
+
+    def note_revoked(
+        self, announce: Callable[..., Any], request: Request, reason: str, *args: Any, **kwargs: Any
+    ) -> Any:
+        return self._end(request, 'Stopped', {'error': reason}, lambda: announce(request, reason, *args, **kwargs))
+
+    def _end(self, request: Request, state: str, details: dict[str, Any], finish: Callable[[], Any]) -> Any:
+        """The first end counts. It is noted after Celery has stored a result, so whoever hears of it finds that."""
+        if hasattr(request, 'arpeggio_ends'):
+            return finish()
+        request.arpeggio_ends = True
+        try:
+            return finish()
+        finally:
+            self._record.ended(self._attempt_of(request), state, **details)
+
+    def _attempt_of(self, request: Request) -> Attempt:
+        if not hasattr(request, 'arpeggio_attempt'):
+            note = {
+                'attempt': 'Begun',
+                'id': request.id,
+                'task': request.name,
+                'queue': self._intake.queue_of(request),
+                'worker': self._node_name,
+                'retries': request.request_dict.get('retries') or 0,
+                'beganAtMs': int(time.time() * 1000),
+            }
+            request.arpeggio_attempt = Attempt(note, replaced_step_of(request))
+        attempt: Attempt = request.arpeggio_attempt
+        return attempt
+
+
+def _asks_for_result(request: Request) -> bool:
+    return request.request_dict.get('ignore_result') is False
+
+
+def _ending_or_raised(error: BaseException) -> tuple[str, dict[str, Any]]:
+    """An application can put anything into its exceptions, and a note must never keep Celery from ending the task."""
+    try:
+        return ending_of(error, time.time())
+    except Exception as trouble:
+        log(f'the end of a task could not be described: {trouble!r}')
+        return 'Raised', {'error': type(error).__name__}

@@ -1,0 +1,118 @@
+"""Writes notes about attempts into the Redis of the results, in batches, from a thread of its own."""
+
+from __future__ import annotations
+
+import json
+import threading
+import time
+from collections import deque
+from typing import Any, Iterable
+
+from redis import Redis
+
+from .. import shared_with_operator as shared
+from ..pod_status import log
+from ..servers import REDIS_ERRORS
+from .step_ids import is_step_id, record_id_of
+
+BRIEF_MS = shared.NOTE_KEPT_MS['Begun']
+
+
+class Attempt:
+    def __init__(self, note: dict[str, Any], replaced_step: str | None) -> None:
+        self.note = note
+        self.replaced_step = replaced_step
+        # When the operator was last told that it runs.
+        self.told_at: float | None = None
+
+    def step_to_tell(self) -> str | None:
+        """The step of a Workflow for which the present note is news that no result brings."""
+        state = self.note['attempt']
+        is_decisive = shared.NOTE_KEPT_MS[state] > BRIEF_MS
+        if self.replaced_step:
+            # The step stays Replaced until a part of its replacement ends in a way after which no result can come.
+            is_inner_without_result = state == 'Unstored' and self.note['id'] != self.replaced_step
+            return self.replaced_step if is_decisive and state != 'Replaced' and not is_inner_without_result else None
+        is_news = is_decisive or state == 'Retrying' or self.told_at is not None
+        return self.note['id'] if is_news and is_step_id(self.note['id']) else None
+
+    def is_due(self, now: float) -> bool:
+        """Whether the operator should hear, or hear again, that this attempt runs."""
+        if self.told_at is None:
+            return bool(now * 1000 - self.note['beganAtMs'] >= shared.TELL_BEGUN_AFTER_MS)
+        return abs(now - self.told_at) * 1000 >= shared.REPEAT_BEGUN_MS
+
+
+class Record:
+    """The pool's threads add attempts. They share only what Python changes in one step, so nobody waits for a lock."""
+
+    def __init__(self, client: Redis, results_prefix: str) -> None:
+        self._write_notes = client.register_script(shared.WRITE_NOTES_LUA)
+        self._keys = [results_prefix + shared.RECORD_KEY, results_prefix + shared.RECORD_BYTES_KEY]
+        joint = '' if results_prefix[-1:] in ':_-.' else '_'  # As Celery joins it.
+        self._start_of_results = results_prefix + joint + shared.RESULT_KEY
+        self._running: set[Attempt] = set()
+        self._changed: deque[Attempt] = deque(maxlen=shared.MOST_WAITING_NOTES)
+        self._for_steps: deque[Attempt] = deque(maxlen=shared.MOST_WAITING_NOTES)
+        self._is_urgent = threading.Event()
+        self._writing = threading.Lock()
+        self._has_warned = False
+
+    def began(self, attempt: Attempt) -> None:
+        self._running.add(attempt)
+        self._changed.append(attempt)
+
+    def ended(self, attempt: Attempt, state: str, **details: object) -> None:
+        attempt.note = {**attempt.note, 'attempt': state, 'endedAtMs': int(time.time() * 1000), **details}
+        self._running.discard(attempt)
+        self._changed.append(attempt)
+        if attempt.step_to_tell():
+            self._for_steps.append(attempt)
+            self._is_urgent.set()
+
+    def write_for_ever(self) -> None:
+        while True:
+            self._is_urgent.wait(shared.NOTE_BATCH_MS / 1000)
+            self._is_urgent.clear()
+            self.write()
+
+    def write(self) -> None:
+        with self._writing:
+            ended, changed = _take_all(self._for_steps), _take_all(self._changed)
+            try:
+                self._send([*self._due_now(), *ended], changed)
+            except REDIS_ERRORS as error:
+                # The operator needs the ends of its steps. Of the rest, the record then has a gap.
+                self._for_steps.extend(ended)
+                if not self._has_warned:
+                    log(f'the record of attempts has a gap: {error}')
+                self._has_warned = True
+
+    def _due_now(self) -> Iterable[Attempt]:
+        now = time.time()
+        for attempt in self._running.copy():
+            if attempt.is_due(now):
+                attempt.told_at = now
+                yield attempt
+
+    def _send(self, for_steps: list[Attempt], changed: list[Attempt]) -> None:
+        most = shared.MOST_NOTES_IN_BATCH
+        for at in range(0, max(len(for_steps), len(changed)), most):
+            notes = [attempt.note for attempt in changed[at : at + most]]
+            keys, args = list(self._keys), [_text_of(notes) if notes else '']
+            for attempt in for_steps[at : at + most]:
+                step_id, note = attempt.step_to_tell(), attempt.note
+                if step_id:
+                    keys.append(self._start_of_results + record_id_of(step_id))
+                    args += [_text_of(note), str(note['beganAtMs']), str(shared.NOTE_KEPT_MS[note['attempt']])]
+            if notes or len(args) > 1:
+                self._write_notes(keys=keys, args=args)
+
+
+def _take_all(waiting: deque[Attempt]) -> list[Attempt]:
+    """Each attempt once, so one that began and ended since the last batch is one note."""
+    return list(dict.fromkeys(waiting.popleft() for _ in range(len(waiting))))
+
+
+def _text_of(value: object) -> str:
+    return json.dumps(value, separators=(',', ':'), default=str)

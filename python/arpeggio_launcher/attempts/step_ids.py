@@ -1,0 +1,26 @@
+"""The ids that the operator gives to the tasks of Workflows (`core/base/task-id.ts`)."""
+
+from __future__ import annotations
+
+import re
+
+from celery.worker.request import Request
+
+from ..shared_with_operator import REPLACES_HEADER
+
+# The last two bits are the kind of the id: 0 for a message, 3 for the latest note about it.
+MESSAGE_ID = re.compile('[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{11}[048c]')
+
+
+def is_step_id(task_id: object) -> bool:
+    return isinstance(task_id, str) and MESSAGE_ID.fullmatch(task_id) is not None
+
+
+def record_id_of(step_id: str) -> str:
+    return f'{step_id[:-1]}{int(step_id[-1], 16) + 3:x}'
+
+
+def replaced_step_of(request: Request) -> str | None:
+    """The id of the step that waits for this task, if the task is part of its replacement."""
+    step_id = request.request_dict.get(REPLACES_HEADER)
+    return step_id if is_step_id(step_id) else None

@@ -1,0 +1,66 @@
+"""Tasks that end in every way there is. Each notes its calls, and some wait until the test opens their gate."""
+
+import os
+import time
+
+import redis
+from celery import Celery, chain, group
+from celery.exceptions import Ignore, Reject
+
+app = Celery('attempts')
+calls = redis.Redis.from_url(os.environ['CELERY_RESULT_BACKEND'])
+
+
+@app.task(name='wait')
+def wait(*args):
+    name = args[-1]
+    calls.rpush(f'calls:{name}', os.getpid())
+    while not calls.exists(f'open:{name}'):
+        time.sleep(0.05)
+    return name
+
+
+@app.task(name='ignore', bind=True)
+def ignore(self, name, state='SKIPPED'):
+    calls.rpush(f'calls:{name}', os.getpid())
+    self.update_state(state=state, meta='stored by the task')
+    raise Ignore()
+
+
+@app.task(name='reject')
+def reject():
+    raise Reject('not for me')
+
+
+@app.task(name='fail')
+def fail(secret):
+    raise ValueError('no good')
+
+
+@app.task(name='retry', bind=True, ignore_result=True)
+def retry(self):
+    raise self.retry(exc=KeyError('later'), countdown=3600)
+
+
+@app.task(name='large')
+def large(*_):
+    return 'x' * 100_000
+
+
+@app.task(name='length')
+def length(value):
+    return len(value[0] if isinstance(value, list) else value)
+
+
+@app.task(name='replace', bind=True)
+def replace(self, shape, name):
+    calls.rpush(f'calls:replace:{name}', os.getpid())
+    shapes = {
+        'group': lambda: group(wait.s(name) for _ in range(2)),
+        'chain': lambda: chain(wait.s(name), wait.s(name)),
+        'ignoring': lambda: chain(ignore.s(name), wait.s(name)),
+        'large task': large.s,
+        'large group': lambda: group(large.s()),
+        'large chain': lambda: chain(large.s(), replace.si('large task', name)),
+    }
+    raise self.replace(shapes[shape]())

@@ -1,0 +1,111 @@
+import type { AttemptEnd } from '#core/attempts/attempt-end.ts';
+import { noteLimits, noteTimes, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { errorText } from '#core/base/error-text.ts';
+import { recordIdOf } from '#core/base/task-id.ts';
+import type { TaskMessage } from '#core/celery/task-message.ts';
+import type { NoteBatch } from '#io/attempts/attempt-record.ts';
+import type { Delivery } from '#io/brokers/broker.ts';
+import type { WorkerClock } from './worker-clock.ts';
+import type { WorkerLog } from './worker-ports.ts';
+
+export interface AttemptNotesOptions extends WorkerClock {
+  readonly worker: string;
+  readonly write: (batch: NoteBatch) => Promise<void>;
+  readonly log: WorkerLog;
+}
+
+interface Attempt {
+  readonly note: AttemptNote;
+  /** When the operator was last told that it runs. */
+  toldAtMs?: number;
+}
+
+/**
+ * Writes the record of this worker's attempts in the background, in batches. An attempt that begins and ends within one
+ * batch is one note. The operator is told only what results do not tell it: that a task of a Workflow runs for long.
+ */
+export class AttemptNotes {
+  readonly #options: AttemptNotesOptions;
+  readonly #running = new Map<Delivery, Attempt>();
+  #changed = new Set<Attempt>();
+  #stopTimer: (() => void) | undefined;
+  #hasWarned = false;
+
+  constructor(options: AttemptNotesOptions) {
+    this.#options = options;
+  }
+
+  began(delivery: Delivery, { id, task, retries }: TaskMessage): void {
+    const { worker, nowMs } = this.#options;
+    const beganAtMs = Math.floor(nowMs());
+    const attempt: Attempt = {
+      note: { attempt: 'Begun', id, task, queue: delivery.queue, worker, retries, beganAtMs },
+    };
+    this.#running.set(delivery, attempt);
+    this.#change(attempt);
+  }
+
+  /** Without `end`, the message now belongs to another worker, whose notes count. */
+  ended(delivery: Delivery, end?: AttemptEnd): void {
+    const attempt = this.#running.get(delivery);
+    this.#running.delete(delivery);
+    if (attempt === undefined || end === undefined) return;
+    Object.assign(attempt.note, end, { endedAtMs: Math.floor(this.#options.nowMs()) });
+    this.#change(attempt);
+  }
+
+  /** Sends what is left, and waits for no answer: a Redis that is away must not keep the worker from ending. */
+  close(): void {
+    this.#running.clear();
+    this.#stopTimer?.();
+    void this.#write();
+  }
+
+  #change(attempt: Attempt): void {
+    if (this.#changed.size < noteLimits.waiting || attempt.toldAtMs !== undefined) this.#changed.add(attempt);
+    this.#writeLater();
+  }
+
+  #writeLater(): void {
+    this.#stopTimer ??= this.#options.after(noteTimes.batchMs, () => {
+      void this.#write().then(() => {
+        this.#stopTimer = undefined;
+        if (this.#changed.size > 0 || this.#running.size > 0) this.#writeLater();
+      });
+    });
+  }
+
+  async #write(): Promise<void> {
+    const changed = [...this.#changed];
+    this.#changed = new Set();
+    const latest = this.#latestOf(changed);
+    if (changed.length === 0 && latest.size === 0) return;
+    try {
+      for (let at = 0; at === 0 || at < changed.length; at += noteLimits.inBatch) {
+        const notes = changed.slice(at, at + noteLimits.inBatch).map(({ note }) => note);
+        await this.#options.write({ notes, latest: at === 0 ? latest : new Map() });
+      }
+    } catch (error) {
+      // Results say the same, so the notes are not kept. What the operator was told expires by itself.
+      if (!this.#hasWarned) this.#options.log.warn({ error: errorText(error) }, 'the record of attempts has a gap');
+      this.#hasWarned = true;
+    }
+  }
+
+  #latestOf(changed: readonly Attempt[]): ReadonlyMap<string, AttemptNote> {
+    const nowMs = this.#options.nowMs();
+    const ended = changed.filter(({ note, toldAtMs }) => note.attempt !== 'Begun' && toldAtMs !== undefined);
+    const due = [...this.#running.values()].filter(({ note, toldAtMs }) =>
+      toldAtMs === undefined
+        ? nowMs - note.beganAtMs >= noteTimes.tellBegunAfterMs
+        : nowMs - toldAtMs >= noteTimes.repeatBegunMs,
+    );
+    for (const attempt of due) attempt.toldAtMs = nowMs;
+    const latest = new Map<string, AttemptNote>();
+    for (const { note } of [...ended, ...due]) {
+      const id = recordIdOf(note.id);
+      if (id !== undefined) latest.set(id, note);
+    }
+    return latest;
+  }
+}
