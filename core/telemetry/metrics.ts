@@ -153,7 +153,7 @@ export const metrics = {
     type: 'Histogram',
     labels: ['namespace', 'queue'],
     buckets: taskSeconds,
-    help: 'The part of `arpeggio_task_seconds` before the worker said that it runs the task. Only of tasks of which it says so: TypeScript workers do after a second, or at once with `trackStarted`, and Celery workers with `task_track_started`.',
+    help: 'The part of `arpeggio_task_seconds` before the worker said that it runs the task. Only of tasks of which it says so: workers of pools do after a second, and any worker at once with `trackStarted` or `task_track_started`.',
   },
   arpeggio_task_run_seconds: {
     type: 'Histogram',
