@@ -69,7 +69,7 @@ Examples
 `,
   'from-celery': `arpeggio from-celery FILE [options]
 
-Prints, as YAML, the Workflow that does what a canvas of Celery does; or the TaskQueues for the task_routes of an app. FILE
+Prints, as YAML, the Workflow that does what a canvas of Celery does; or the TaskQueues for the settings of an app. FILE
 is JSON, - is stdin. What it holds decides which of the two.
 
 Options

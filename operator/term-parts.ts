@@ -10,6 +10,7 @@ import type { Reflectors } from './observed/reflectors.ts';
 import { queuesOf, wireNameOf } from './observed/routed-queue.ts';
 import { DepthPoller, type DepthPollerOptions } from './depths/depth-poller.ts';
 import { LiveCapacity } from './depths/live-capacity.ts';
+import { AskedPools } from './observed/asked-pools.ts';
 import { StuckPools } from './observed/stuck-pools.ts';
 import { readdressStalled } from './depths/readdressing.ts';
 import type { SilentWorkers } from './lost-workers/silent-workers.ts';
@@ -45,6 +46,7 @@ export interface TermParts {
   readonly engines: EngineRegistry;
   readonly depths: DepthPoller;
   readonly stuckPools: StuckPools;
+  readonly askedPools: AskedPools;
   readonly stalled: StalledQueues;
   readonly silent?: SilentWorkers;
   readonly unwanted?: UnwantedTasks;
@@ -90,6 +92,7 @@ export function openTermParts(surroundings: TermSurroundings): TermParts {
     engines,
     depths,
     stuckPools: new StuckPools(),
+    askedPools: new AskedPools(),
     stalled,
     ...defined({ silent: workers.silent, unwanted: workers.unwanted }),
     close: () => {

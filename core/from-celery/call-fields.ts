@@ -1,5 +1,7 @@
+import { stringifyJson } from '#core/base/json-text.ts';
 import type { Element } from '#core/resources/element.ts';
-import { momentOf, secondsOf, spanOf } from './celery-time.ts';
+import { queueNameIn } from './app-queues.ts';
+import { momentOf, numberOf, spanOf } from './celery-time.ts';
 import type { Notes } from './notes.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { named, type Fields } from './wire-signature.ts';
@@ -28,7 +30,7 @@ const leastUrgent = 9;
 export function callFieldsOf(options: Fields, place: string, reading: OptionReading): CallFields {
   noteOthers(options, place, reading.notes);
   const queue = queueOf(options, place, reading);
-  const priority = secondsOf(options['priority']);
+  const priority = numberIn(options, 'priority', place);
   return {
     ...(queue === undefined ? {} : { queue }),
     // On Redis, Celery serves 0 first.
@@ -36,12 +38,13 @@ export function callFieldsOf(options: Fields, place: string, reading: OptionRead
       ? {}
       : { priority: leastUrgent - Math.min(Math.max(Math.trunc(priority), 0), leastUrgent) }),
     ...startOf(options, place, reading.notes),
-    ...limitsOf(options),
+    ...limitsOf(options, place),
   };
 }
 
 function queueOf(options: Fields, place: string, { taskQueueOf }: OptionReading): string | undefined {
-  const { queue, exchange, routing_key: routingKey } = options;
+  const { exchange, routing_key: routingKey } = options;
+  const queue = givenQueue(options['queue'], place);
   if (typeof exchange === 'string' && exchange !== '' && typeof queue !== 'string')
     throw new Untranslatable(
       place,
@@ -57,11 +60,17 @@ function queueOf(options: Fields, place: string, { taskQueueOf }: OptionReading)
   );
 }
 
+function givenQueue(value: unknown, place: string): string | undefined {
+  const name = queueNameIn(value);
+  if (name !== undefined || !isGiven(value)) return name;
+  throw new Untranslatable(`${place}.options.queue`, `is no name of a queue: ${named(stringifyJson(value))}`);
+}
+
 /** As in Celery, `countdown` counts before `eta`. */
 function startOf(options: Fields, place: string, notes: Notes): CallFields {
   const { eta, expires } = options;
-  const countdown = secondsOf(options['countdown']);
-  const after = secondsOf(expires);
+  const countdown = numberIn(options, 'countdown', place);
+  const after = numberOf(expires);
   return {
     ...(countdown !== undefined && countdown > 0 ? { countdown: spanOf(countdown) } : {}),
     ...(countdown === undefined && isGiven(eta)
@@ -75,13 +84,23 @@ function startOf(options: Fields, place: string, notes: Notes): CallFields {
 }
 
 /** A soft limit that is not below the hard one never acts in Celery. */
-function limitsOf(options: Fields): CallFields {
-  const hard = secondsOf(options['time_limit']) ?? 0;
-  const soft = secondsOf(options['soft_time_limit']) ?? 0;
+function limitsOf(options: Fields, place: string): CallFields {
+  const hard = numberIn(options, 'time_limit', place) ?? 0;
+  const soft = numberIn(options, 'soft_time_limit', place) ?? 0;
   return {
     ...(hard > 0 ? { timeLimit: spanOf(hard) } : {}),
     ...(soft > 0 && (hard <= 0 || soft < hard) ? { softTimeLimit: spanOf(soft) } : {}),
   };
+}
+
+function numberIn(options: Fields, name: string, place: string): number | undefined {
+  const value = options[name];
+  const number = numberOf(value);
+  if (number !== undefined || !isGiven(value)) return number;
+  throw new Untranslatable(
+    `${place}.options.${name}`,
+    `is no number: ${named(stringifyJson(value))}; give one such as 5`,
+  );
 }
 
 function isGiven(value: unknown): boolean {

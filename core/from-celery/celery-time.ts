@@ -1,12 +1,14 @@
 import { msOf } from '#core/base/iso-date.ts';
-import { isRawNumber, plainNumber } from '#core/base/json-text.ts';
+import { isRawNumber, plainNumber, stringifyJson } from '#core/base/json-text.ts';
 import type { Notes } from './notes.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { isFields } from './wire-signature.ts';
+import { isFields, named } from './wire-signature.ts';
 
-/** A number of seconds as Celery has it; undefined for anything that is no number. */
-export function secondsOf(value: unknown): number | undefined {
-  return typeof value === 'number' || isRawNumber(value) ? plainNumber(value) : undefined;
+/** A finite number, also as text such as `"30"`; undefined for anything else. */
+export function numberOf(value: unknown): number | undefined {
+  if (typeof value === 'string') return /^\s*-?\d+([.]\d+)?\s*$/.test(value) ? Number(value) : undefined;
+  const number = typeof value === 'number' || isRawNumber(value) ? plainNumber(value) : undefined;
+  return Number.isFinite(number) ? number : undefined;
 }
 
 /** Seconds as a duration of a spec: `90s`, `1500ms`. */
@@ -21,13 +23,17 @@ interface Read {
 }
 
 /**
- * A datetime as kombu writes it, as a moment of a spec. kombu before 5.3 writes bare text. One without a time zone counts
- * as UTC, Celery's default.
+ * A datetime as kombu writes it, as a moment of a spec. kombu before 5.3 writes bare text, and `str()` puts a blank
+ * before the time. One without a time zone counts as UTC, Celery's default.
  */
 export function momentOf(value: unknown, { place, notes }: Read): string {
-  const text = isFields(value) && value['__type__'] === 'datetime' ? value['__value__'] : value;
-  if (typeof text !== 'string' || Number.isNaN(msOf(text)))
-    throw new Untranslatable(place, 'is no datetime; give a datetime with a time zone');
+  const given = isFields(value) && value['__type__'] === 'datetime' ? value['__value__'] : value;
+  const text = typeof given === 'string' ? given.replace(/^(\d{4}-\d\d-\d\d) /, '$1T') : '';
+  if (Number.isNaN(msOf(text)))
+    throw new Untranslatable(
+      place,
+      `is no datetime: ${named(stringifyJson(given))}; give one such as 2027-01-31T08:00:00+00:00`,
+    );
   if (/(?:Z|[+-]\d\d:?\d\d)$/.test(text)) return text.replace(/[+]00:?00$/, 'Z');
   notes.add('naive', `${place} has no time zone and counts as UTC`);
   return `${text}Z`;

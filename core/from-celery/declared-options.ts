@@ -1,46 +1,97 @@
-import { isGlob, matchesGlob } from '#core/routing/glob.ts';
+import { defined } from '#core/base/defined.ts';
+import { readAppQueues, type AppQueues } from './app-queues.ts';
+import { settingOf } from './celery-settings.ts';
 import { Notes } from './notes.ts';
-import { readRoutes, type CeleryRoute } from './read-routes.ts';
-import { isFields, type Fields } from './wire-signature.ts';
+import { lineOf, readRoutes, type CeleryRoutes } from './read-routes.ts';
+import { destinationOf } from './route-destination.ts';
+import { usualDefaultQueue } from './task-queue-name.ts';
+import { isFields, named, type Fields } from './wire-signature.ts';
+
+/** The attribute in which the launcher gives each task the answer of the app's own router, as JSON of a `ToldRoute`. */
+export const routeAttribute = 'arpeggio_route';
+
+const decoratorNames = ['queue', 'routing_key', 'exchange', 'priority', 'expires'] as const;
 
 /**
- * Options of `@task(…)` that the client uses when it sends a task, and that a serialised signature lacks. All others are
+ * Attributes of a task that the client uses when it sends it, and that a serialised signature lacks. All others are
  * known to the worker, which applies them itself.
  */
-export const declaredNames = ['queue', 'routing_key', 'priority', 'expires'] as const;
+export const declaredNames = [...decoratorNames, routeAttribute] as const;
 
-/** How a client sends each task when the call says nothing else, by the name of the task. */
+/** Where clients send a task. */
+export interface ToldRoute {
+  readonly queue?: string;
+  /** Neither the task nor a route names the queue: it is `task_default_queue`. */
+  readonly isDefault?: boolean;
+  readonly priority?: number;
+  /** Why calls may go elsewhere, as a clause. */
+  readonly doubt?: string;
+}
+
+/** How a client sends each task when the call says nothing else, by the name of the task: a `ToldRoute`, and `expires`. */
 export type DeclaredOptions = Readonly<Record<string, Fields>>;
 
 /**
- * Reads what one worker answers to `registered`, asked for `declaredNames`, and to `conf`. As in Celery, the task's own
- * queue counts before `task_routes`.
+ * Reads what one worker answers to `registered`, asked for `declaredNames`, and to `conf`. A worker of a pool has asked
+ * its router. For any other worker, the route follows from the settings, as far as they can be read.
  */
 export function readDeclared(registered: unknown, conf: unknown): DeclaredOptions {
-  const routes = isFields(conf) ? readRoutes(conf['task_routes'], new Notes()) : [];
+  const settings = isFields(conf) ? conf : {};
+  const routes = readRoutes(settingOf(settings, 'task_routes'));
+  const queues = readAppQueues(settings, new Notes());
   const lines = Array.isArray(registered) ? registered.filter((line) => typeof line === 'string') : [];
   return Object.fromEntries(
     lines.map((line) => {
-      const [, task = line, options = ''] = /^(\S+) \[(.*)\]$/.exec(line) ?? [];
-      const declared = readOptions(options);
-      const queue = routeOf(task, routes);
-      const isRouted = 'queue' in declared || 'routing_key' in declared || queue === undefined;
-      return [task, isRouted ? declared : { queue, ...declared }];
+      const [, task = line, attributes = ''] = withAttributes.exec(line) ?? [];
+      const [decorator = '', told] = ` ${attributes}`.split(new RegExp(` ${routeAttribute}=(.*)`, 's'));
+      const { expires, ...own } = readOptions(decorator.trim());
+      const route = toldIn(told) ?? routeBySettings(task, own, { routes, queues });
+      return [task, { ...route, ...defined({ expires }) }];
     }),
   );
 }
 
-const nextOption = new RegExp(` (?=(?:${declaredNames.join('|')})=)`);
+const anyName = `(?:${declaredNames.join('|')})=`;
+const withAttributes = new RegExp(`^(.+?) \\[(${anyName}.*)\\]$`, 's');
+const nextOption = new RegExp(` (?=${anyName})`);
 
 /** Celery writes `queue=gpu priority=3`. */
 function readOptions(text: string): Fields {
   const pairs = text === '' ? [] : text.split(nextOption).map((pair) => pair.split(/=(.*)/s));
+  const isNumber = (name: string, value: string): boolean =>
+    (name === 'priority' || name === 'expires') && /^-?\d+([.]\d+)?$/.test(value);
   return Object.fromEntries(
-    pairs.map(([name = '', value = '']) => [name, /^-?\d+([.]\d+)?$/.test(value) ? Number(value) : value]),
+    pairs.map(([name = '', value = '']) => [name, isNumber(name, value) ? Number(value) : value]),
   );
 }
 
-function routeOf(task: string, routes: readonly CeleryRoute[]): string | undefined {
-  const exact = routes.find(({ pattern }) => pattern === task);
-  return (exact ?? routes.find(({ pattern }) => isGlob(pattern) && matchesGlob(pattern, task)))?.queue;
+function toldIn(text: string | undefined): Fields | undefined {
+  try {
+    const told: unknown = JSON.parse(text ?? 'null');
+    return isFields(told) ? told : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** As in Celery, the task's own options count before those of `task_routes`. */
+function routeBySettings(
+  task: string,
+  own: Fields,
+  { routes, queues }: { readonly routes: CeleryRoutes; readonly queues: AppQueues },
+): ToldRoute {
+  const options = { ...lineOf(task, routes)?.options, ...own };
+  const priority = typeof options['priority'] === 'number' ? options['priority'] : undefined;
+  const found = destinationOf(options, queues);
+  if (!found.ok) return defined({ priority, doubt: found.error });
+  const [unread] = 'queue' in own ? [] : [...routes.functions, ...routes.expressions.map(({ pattern }) => pattern)];
+  const isDefault = found.value === queues.defaultQueue && !('queue' in options);
+  return defined({
+    // Settings without a default queue may be those of a TypeScript worker, whose tasks go to the TaskQueue `default`.
+    ...(isDefault && found.value === usualDefaultQueue
+      ? {}
+      : { queue: found.value, ...(isDefault ? { isDefault } : {}) }),
+    priority,
+    doubt: unread === undefined ? undefined : `only the workers of a pool can ask ${named(unread)} of task_routes`,
+  });
 }

@@ -1,52 +1,61 @@
-import type { Notes } from './notes.ts';
-import { isFields, named, type Fields } from './wire-signature.ts';
+import { stringifyJson } from '#core/base/json-text.ts';
+import { isGlob, matchesGlob } from '#core/routing/glob.ts';
+import { isFields, type Fields } from './wire-signature.ts';
 
-/** One line of `task_routes`: a task's name or a glob, and the queue of Celery's. */
-export interface CeleryRoute {
+/** One line of `task_routes`: a task's name or a glob, and the options with which such a task is sent. */
+export interface RouteLine {
   readonly pattern: string;
-  readonly queue: string;
+  readonly options: Fields;
+}
+
+export interface CeleryRoutes {
+  /** In Celery's order: the first line that fits a task counts. Lines that can never count are left out. */
+  readonly lines: readonly RouteLine[];
+  /** Routers that only Python can ask, as they are printed. */
+  readonly functions: readonly string[];
+  /** Lines whose pattern is a regular expression, or a glob with a class of characters. */
+  readonly expressions: readonly RouteLine[];
 }
 
 /**
- * Reads `task_routes` in each form that Celery has: an object, a list of pairs, a list of such, or the name of a queue for a
- * pattern. A function or a regular expression has no counterpart, which a note says.
+ * Reads `task_routes`: one router or a list of them. A router is an object, a list of pairs, a function or its dotted
+ * name. A route is an object, or the name of a queue.
  */
-export function readRoutes(value: unknown, notes: Notes): readonly CeleryRoute[] {
-  if (isFields(value)) return Object.entries(value).flatMap(([pattern, route]) => routeOf(pattern, route, notes));
-  if (typeof value === 'string') {
-    notes.add(
-      `router ${value}`,
-      `task_routes has ${named(value)}, which only Celery can ask; write what it decides into the routes of the TaskQueues`,
-    );
-    return [];
+export function readRoutes(value: unknown): CeleryRoutes {
+  const routers: readonly unknown[] = Array.isArray(value) ? value : [value ?? []].flat();
+  const tables = routers.map(linesOf);
+  const lines: RouteLine[] = [];
+  for (const table of tables) {
+    const earlier = [...lines];
+    const isHidden = (pattern: string): boolean =>
+      earlier.some((line) => (isGlob(pattern) ? line.pattern === pattern : matchesGlob(line.pattern, pattern)));
+    lines.push(...(table ?? []).filter(({ pattern }) => !isExpression(pattern) && !isHidden(pattern)));
   }
-  if (!Array.isArray(value)) return [];
-  const items = value as readonly unknown[];
-  const [pattern, route] = items;
-  const isPair = items.length === 2 && typeof pattern === 'string' && !pattern.startsWith('<') && !Array.isArray(route);
-  return isPair ? routeOf(pattern, route, notes) : items.flatMap((item) => readRoutes(item, notes));
+  return {
+    lines,
+    functions: routers
+      .filter((_, at) => tables[at] === undefined)
+      .map((router) => (typeof router === 'string' ? router : stringifyJson(router))),
+    expressions: tables.flatMap((table) => table ?? []).filter(({ pattern }) => isExpression(pattern)),
+  };
 }
 
-function routeOf(pattern: string, route: unknown, notes: Notes): readonly CeleryRoute[] {
-  const fields: Fields = isFields(route) ? route : { queue: route };
-  const { queue, routing_key: routingKey, ...others } = fields;
-  const name = typeof queue === 'string' ? queue : routingKey;
-  if (/^re[.]compile[(]/.test(pattern) || /\s|\[/.test(pattern)) {
-    notes.add(
-      `pattern ${pattern}`,
-      `the route ${named(pattern)} is no name and no glob with * or ?; write globs instead`,
-    );
-    return [];
-  }
-  if (typeof name !== 'string') {
-    notes.add(`route ${pattern}`, `the route of ${named(pattern)} names no queue and is left out`);
-    return [];
-  }
-  const [other] = Object.keys(others).filter((key) => !key.startsWith('exchange'));
-  if (other !== undefined)
-    notes.add(
-      `option ${other}`,
-      `the route of ${named(pattern)} sets ${named(other)}, which a TaskQueue cannot; set it where the task is called`,
-    );
-  return [{ pattern, queue: name }];
+/** The line that counts for a task. Within one router, a name counts before a glob. */
+export function lineOf(task: string, { lines }: CeleryRoutes): RouteLine | undefined {
+  return lines.find(({ pattern }) => pattern === task) ?? lines.find(({ pattern }) => matchesGlob(pattern, task));
+}
+
+/** Undefined for a router that is no table. */
+function linesOf(router: unknown): readonly RouteLine[] | undefined {
+  const pairs: unknown = isFields(router) ? Object.entries(router) : isPair(router) ? [router] : router;
+  if (!Array.isArray(pairs) || !pairs.every(isPair)) return undefined;
+  return pairs.map(([pattern, route]) => ({ pattern, options: isFields(route) ? route : { queue: route } }));
+}
+
+function isPair(value: unknown): value is readonly [string, unknown] {
+  return Array.isArray(value) && value.length === 2 && typeof value[0] === 'string';
+}
+
+function isExpression(pattern: string): boolean {
+  return pattern.startsWith('re.compile(') || pattern.includes('[');
 }

@@ -1,4 +1,4 @@
-import { secondsOf, spanOf } from './celery-time.ts';
+import { numberOf, spanOf } from './celery-time.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { named, type Fields } from './wire-signature.ts';
 
@@ -16,7 +16,7 @@ export function readRunArguments(kwargs: Fields): Fields {
           'arpeggio.run',
           `has no argument ${named(given)}; beside the canvas it takes ${runArguments.join(', ')}`,
         );
-      const seconds = spans.has(name) ? secondsOf(value) : undefined;
+      const seconds = spans.has(name) ? numberOf(value) : undefined;
       return [name, seconds === undefined ? value : spanOf(seconds)];
     }),
   );

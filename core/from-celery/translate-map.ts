@@ -1,5 +1,5 @@
 import type { Element } from '#core/resources/element.ts';
-import { secondsOf } from './celery-time.ts';
+import { numberOf } from './celery-time.ts';
 import { checkValue } from './check-value.ts';
 import { nothingGiven, translateCall, translateHandlers, type Place } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
@@ -29,7 +29,7 @@ export function translateMap(found: WireSignature, place: Place): Element {
   });
   const handlers = translateHandlers(found.options, path, reading);
   if (found.task !== 'celery.chunks') return { ...mapOf(items), ...handlers };
-  return { group: chunksOf(items, Math.max(1, secondsOf(n) ?? 1)).map(mapOf), ...handlers };
+  return { group: chunksOf(items, Math.max(1, numberOf(n) ?? 1)).map(mapOf), ...handlers };
 }
 
 function chunksOf(items: readonly unknown[], size: number): readonly (readonly unknown[])[] {

@@ -1,21 +1,25 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { taskQueueSpecSchema } from '#core/resources/task-queue.ts';
 import { globsOverlap, isGlob, literalPrefixLength } from '#core/routing/glob.ts';
+import { queueNameIn, readAppQueues, type AppQueues } from './app-queues.ts';
+import { hasSetting, hiddenValue, settingOf } from './celery-settings.ts';
 import { Notes } from './notes.ts';
-import { readRoutes, type CeleryRoute } from './read-routes.ts';
-import { taskQueueName, usualDefaultQueue } from './task-queue-name.ts';
+import { readRoutes, type CeleryRoutes, type RouteLine } from './read-routes.ts';
+import { destinationOf } from './route-destination.ts';
+import { taskQueuesOfApp, type TranslatedQueue } from './task-queues-of-app.ts';
 import { isFields, named, type Fields } from './wire-signature.ts';
-
-/** A TaskQueue to be written: its name, and what its spec has to say. */
-export interface TranslatedQueue {
-  readonly name: string;
-  readonly spec: { readonly queueName?: string; readonly routes?: readonly string[] };
-}
 
 export interface TranslatedRoutes {
   readonly queues: readonly TranslatedQueue[];
   readonly notes: readonly string[];
 }
+
+/** A task's name or a glob, and the queue of Celery's. */
+interface CeleryRoute {
+  readonly pattern: string;
+  readonly queue: string;
+}
+
+const askTheApp = 'kubectl arpeggio init asks the app itself';
 
 /**
  * TaskQueues for the settings of a Celery app: what `celery inspect conf --json` prints, the settings themselves, or
@@ -23,53 +27,94 @@ export interface TranslatedRoutes {
  */
 export function translateRoutes(value: unknown): Result<TranslatedRoutes, string> {
   const notes = new Notes();
-  const settings = settingsIn(value);
+  const settings = settingsIn(value, notes);
   if (settings === undefined)
     return fail(
       'is neither a canvas nor the settings of an app; write json.dumps(canvas), or celery -A app inspect conf --json',
     );
-  const routes = readRoutes(settings['task_routes'], notes);
-  const { task_default_queue: given } = settings;
-  const defaultQueue = typeof given === 'string' ? given : usualDefaultQueue;
-  const byQueue = Map.groupBy(firstOfEach(routes), ({ queue }) => queue);
-  if (!byQueue.has(defaultQueue)) byQueue.set(defaultQueue, []);
-  const queues = [...byQueue].flatMap(([queue, found]) => queueOf(queue, { found, defaultQueue, notes }));
+  const app = readAppQueues(settings, notes);
+  const read = readRoutes(settingOf(settings, 'task_routes'));
+  const routes = read.lines.flatMap((line) => routeOf(line, app, notes));
+  const names = new Set([
+    ...routes.map(({ queue }) => queue),
+    ...queuesOfUnread(read, notes),
+    ...app.listed.map(({ name }) => name),
+    app.defaultQueue,
+  ]);
+  const routed = [...names].map((name) => ({
+    ...app.named(name),
+    routes: routes.filter(({ queue }) => queue === name).map(({ pattern }) => pattern),
+  }));
+  const queues = taskQueuesOfApp(routed, { ...app, leftOut: (sentence) => notes.add(sentence, sentence) });
   noteOrder(routes, notes);
   return ok({ queues, notes: notes.sentences });
 }
 
-/** Every worker answers `inspect conf` under its own name; all of them have the same app. */
-function settingsIn(value: unknown): Fields | undefined {
-  if (!isFields(value) && !Array.isArray(value)) return undefined;
+const routingSettings = ['task_routes', 'task_queues', 'task_default_queue', 'task_queue_max_priority'];
+
+function isSettings(value: Fields): boolean {
+  return routingSettings.some((name) => hasSetting(value, name));
+}
+
+function settingsIn(value: unknown, notes: Notes): Fields | undefined {
   if (Array.isArray(value)) return { task_routes: value };
-  if (Object.hasOwn(value, 'task_routes')) return value;
+  if (!isFields(value)) return undefined;
+  if (isSettings(value)) return value;
   const answers = Object.entries(value).filter(([name, answer]) => name.includes('@') && isFields(answer));
-  if (answers.length > 0)
-    return answers.map(([, answer]) => answer as Fields).find((each) => 'task_routes' in each) ?? {};
+  if (answers.length > 0) return firstAnswer(answers as [string, Fields][], notes);
+  if (Object.keys(value).some((key) => /^(CELERY|BROKER)_|^(broker_url|result_backend)$/.test(key))) return value;
   const isRoutes = Object.values(value).every((route) => typeof route === 'string' || isFields(route));
   return isRoutes ? { task_routes: value } : undefined;
 }
 
-/** As in Celery, the first line for a pattern counts. */
-function firstOfEach(routes: readonly CeleryRoute[]): readonly CeleryRoute[] {
-  return routes.filter(({ pattern }, at) => routes.findIndex((route) => route.pattern === pattern) === at);
+/** Every worker answers `inspect conf` under its own name. */
+function firstAnswer(answers: readonly (readonly [string, Fields])[], notes: Notes): Fields {
+  const [[worker, settings] = ['', {}], ...others] = answers.filter(([, answer]) => isSettings(answer));
+  // Python prints a function with its address, which differs between workers.
+  const routingOf = (answer: Fields): string =>
+    JSON.stringify(routingSettings.map((name) => settingOf(answer, name))).replaceAll(/ at 0x\w+|bcast[.][\w-]+/g, '');
+  const [other] = others.find(([, answer]) => routingOf(answer) !== routingOf(settings)) ?? [];
+  if (other !== undefined)
+    notes.add(
+      'workers',
+      `${named(other)} has other routes than ${named(worker)}, and is left out; ask it alone with -d`,
+    );
+  return settings;
 }
 
-interface Found {
-  readonly found: readonly CeleryRoute[];
-  readonly defaultQueue: string;
-  readonly notes: Notes;
+function routeOf({ pattern, options }: RouteLine, app: AppQueues, notes: Notes): readonly CeleryRoute[] {
+  const route = `the route of ${named(pattern)}`;
+  const found = destinationOf(options, app);
+  if (!found.ok) {
+    notes.add(`route ${pattern}`, `${route} is left out, because ${found.error}; ${askTheApp}`);
+    return [];
+  }
+  const { queue, routing_key: key, ...others } = options;
+  if (queueNameIn(queue) === undefined && typeof key === 'string' && found.value === app.defaultQueue)
+    notes.add(
+      `key ${pattern}`,
+      `${route} has the routing key ${named(key)} and no queue, so Celery sends it to the default queue ${named(found.value)}`,
+    );
+  for (const other of Object.keys(others).filter((name) => !name.startsWith('exchange')))
+    notes.add(
+      `option ${other} of ${pattern}`,
+      `${route} sets ${named(other)}, which a TaskQueue cannot; set it where the task is called`,
+    );
+  return [{ pattern, queue: found.value }];
 }
 
-function queueOf(queue: string, { found, defaultQueue, notes }: Found): readonly TranslatedQueue[] {
-  const name = taskQueueName(queue, defaultQueue);
-  const spec = {
-    ...(name === queue ? {} : { queueName: queue }),
-    ...(found.length === 0 ? {} : { routes: found.map(({ pattern }) => pattern) }),
-  };
-  if (name !== undefined && taskQueueSpecSchema.safeParse(spec).success) return [{ name, spec }];
-  notes.add(`queue ${queue}`, `the queue ${named(queue)} has a name that no TaskQueue can have; rename it`);
-  return [];
+/** Notes the routes that only Python can follow, and returns the queues that they name. */
+function queuesOfUnread({ functions, expressions }: CeleryRoutes, notes: Notes): readonly string[] {
+  for (const router of functions)
+    notes.add(
+      `router ${router}`,
+      `task_routes has ${named(router)}, which only Celery can ask, so its queues may be missing; ${askTheApp}`,
+    );
+  for (const { pattern } of expressions)
+    notes.add(`pattern ${pattern}`, `the route ${named(pattern)} is no name and no glob with * or ?; ${askTheApp}`);
+  return expressions
+    .flatMap(({ options }) => queueNameIn(options['queue']) ?? [])
+    .filter((name) => name !== hiddenValue);
 }
 
 /** Celery takes the first glob that fits, a TaskQueue the one with the longest plain beginning. */

@@ -11,7 +11,7 @@ export interface Reading extends OptionReading {
   /** The stamps that were found, by name. */
   readonly stamps: Map<string, unknown>;
   readonly copyLimit: CopyLimit;
-  /** The options with which a client sends this task if the call says nothing else. */
+  /** The options with which a client sends this task if the call says nothing else. `routeNote` is a warning about its queue. */
   readonly declaredOf: (task: string) => Fields;
 }
 
@@ -54,7 +54,10 @@ export function translateCall(
   const kwargs = immutable ? found.kwargs : { ...found.kwargs, ...call.kwargs };
   checkValue(args, `${place}.args`, reading.notes);
   checkValue(kwargs, `${place}.kwargs`, reading.notes);
-  const options = { ...reading.declaredOf(task), ...given({ ...found.options, ...call.options }) };
+  const { routeNote, ...declared } = reading.declaredOf(task);
+  const own = given({ ...found.options, ...call.options });
+  if (typeof routeNote === 'string' && !('queue' in own)) reading.notes.add(`route ${task}`, routeNote);
+  const options = { ...declared, ...own };
   for (const [name, value] of Object.entries(stampsOf(options))) reading.stamps.set(name, value);
   return {
     task,
@@ -93,13 +96,19 @@ function handlerOf(value: unknown, place: string, reading: Reading): readonly Si
   if (composite !== undefined)
     throw new Untranslatable(
       place,
-      `is a ${composite}, and a Workflow calls only single tasks there; make it the next step instead: task | ${composite}`,
+      `is a ${composite}, and a Workflow calls only single tasks there; ${wayOut(place, composite)}`,
     );
   for (const name of ['link', 'link_error'])
     if (signaturesIn(found.options[name]).length > 0)
       throw new Untranslatable(
         place,
-        `has a ${name} of its own, which a callback of a Workflow cannot have; make the callback a step of the chain instead`,
+        `has a ${name} of its own, which a callback of a Workflow cannot have; ${wayOut(place, 'callback')}`,
       );
   return [translateCall(found, place, { ...nothingGiven, reading })];
+}
+
+/** A next step runs after a success, so it can replace a `link`, and never a `link_error`. */
+function wayOut(place: string, what: string): string {
+  if (!place.includes('.link_error[')) return `make it the next step instead: task | ${what}`;
+  return `give link_error one task that starts this ${what}, so that it still runs after a failure`;
 }

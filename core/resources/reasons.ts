@@ -99,6 +99,11 @@ export const taskQueueReasons = {
   QueueNameTaken: 'Another TaskQueue of the namespace has the same name on the wire and the same connection.',
 } as const;
 
+/** Reasons of the Kubernetes events of a TaskQueue. */
+export const taskQueueEventReasons = {
+  AskingApp: 'Canvases wait until a pod of the pool that the message names says where its app sends each task.',
+} as const;
+
 /** Reasons of a TaskQueue's condition MessagesKept, which only queues of a RabbitMQ have. */
 export const messagesKeptReasons = {
   Kept: 'Messages stay in the queue until a worker takes them.',
@@ -173,7 +178,7 @@ export const settingsSafeReasons = {
   PrefixDiffers:
     'The app has another global_keyprefix than the connection, so its clients and the workers do not meet.',
   QueueMissing:
-    'task_routes sends tasks to a queue that has no TaskQueue. There they wait, and no pool starts for them.',
+    'The app lists a queue that has no TaskQueue, or sends tasks to one. There they wait, and no pool starts for them.',
 } as const;
 
 /** Reasons of a WorkerPool's last decision about its number of pods. */

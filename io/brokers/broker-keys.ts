@@ -111,6 +111,11 @@ export class BrokerKeys {
     return `${this.#prefix}arp:declared`;
   }
 
+  /** The same for each app that the pools of a connection run, by the app. `scope` names the connection. */
+  declaredByApps(scope: string): string {
+    return `${this.declared}:${scope}`;
+  }
+
   /** The operator's answers about these tasks, by `[queue, task]`. */
   get taskPlaces(): string {
     return `${this.#prefix}arp:places`;

@@ -1,5 +1,5 @@
 import type { DeadLetter } from './broker.ts';
-import type { DeclaredAnswer } from './declared-tasks.ts';
+import type { DeclaredAnswer, PoolApps } from './declared-tasks.ts';
 
 /** A message that waits in a queue for canvases. It stays there until it is removed, so that a crash loses nothing. */
 export interface WaitingMessage {
@@ -28,7 +28,7 @@ export interface CanvasBroker {
   /** Calls `revoked` with the ids that the workers know to be revoked. Rejects if one of them does not say. */
   revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void>;
   /** How Celery clients send each task, as its workers said at most `maxAgeMs` ago. */
-  declaredTasks(maxAgeMs: number): Promise<DeclaredAnswer>;
+  declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredAnswer>;
   close(): void;
 }
 

@@ -4,7 +4,7 @@ import type { Verdict } from './condition-list.ts';
 /** What workers told about the settings of their application: by reason, the tasks or values in question. */
 export type Concerns = Readonly<Record<string, readonly string[]>>;
 
-/** The most tasks or values that the message names for one concern. */
+/** The most tasks or values that the message names for one concern. Each missing queue is named. */
 const mostNamed = 5;
 
 type Concern = Exclude<SettingsSafeReason, 'AllSafe'>;
@@ -28,7 +28,7 @@ const sentences: Readonly<Record<Concern, (what: string) => string>> = {
   PrefixDiffers: (what) =>
     `the app has the global_keyprefix ${what}, and the workers use that of the connection, so clients of the app wait for ever: write it into the connection Secret, under the key in brackets`,
   QueueMissing: (what) =>
-    `task_routes sends tasks to ${what}, where they wait for ever if no other worker takes them: create a TaskQueue with this queueName, and list it in spec.queues of a pool`,
+    `the app sends tasks to ${what}, where they wait for ever if no other worker takes them: create a TaskQueue with this queueName, and list it in spec.queues of a pool`,
 };
 
 /**
@@ -43,12 +43,14 @@ export function judgeSettingsSafe(concerns: Concerns | undefined): Verdict | und
     return verdict('True', 'AllSafe', 'no setting of the Celery app loses, doubles or hides work');
   }
   const message = found
-    .map((each) => sentences[each]((concerns[each] ?? []).slice(0, mostNamed).join(', ')))
+    .map((each) =>
+      sentences[each]((concerns[each] ?? []).slice(0, each === 'QueueMissing' ? undefined : mostNamed).join(', ')),
+    )
     .join('; ');
   return verdict('False', reason, message);
 }
 
-/** Workers tell all queues to which `task_routes` sends. Those that have a TaskQueue are no concern. */
+/** Workers tell all queues that their app lists or sends to. Those that have a TaskQueue are no concern. */
 export function withoutServedQueues(concerns: Concerns, served: ReadonlySet<string>): Concerns {
   return { ...concerns, QueueMissing: (concerns['QueueMissing'] ?? []).filter((queue) => !served.has(queue)) };
 }

@@ -12,6 +12,7 @@ import type { UnwantedTasks } from '../depths/unwanted-tasks.ts';
 import type { RunHistory } from '../history/run-history.ts';
 import type { EngineRegistry } from '../engines/engine-registry.ts';
 import type { Controller, RunningController } from '../control/controller.ts';
+import type { AskedPools } from '../observed/asked-pools.ts';
 import type { StuckPools } from '../observed/stuck-pools.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 
@@ -26,6 +27,8 @@ export interface ControllerDeps {
   readonly depths: DepthPoller;
   /** Pools that cannot run their pods. */
   readonly stuckPools: StuckPools;
+  /** Pools that start a pod so that canvases learn the routes of their app. */
+  readonly askedPools?: AskedPools;
   /** Queues with waiting messages that no worker takes. */
   readonly stalled: StalledQueues;
   /** Workers that have claimed messages and no longer renew their lease. */

@@ -54,7 +54,11 @@ function teamsOf(ref: ConnectionRef, queue: string, { reflectors, defaultImage }
 }
 
 /** The wire names of the queues that the pool serves on this connection. */
-function queuesServed(pool: WorkerPool, ref: ConnectionRef, { taskQueues }: CrewDeps['reflectors']): readonly string[] {
+export function queuesServed(
+  pool: WorkerPool,
+  ref: ConnectionRef,
+  { taskQueues }: CrewDeps['reflectors'],
+): readonly string[] {
   const served = resolvePoolQueues(pool, (name) => taskQueues.get(`${ref.namespace}/${name}`));
   return served.ok && served.value.ref.name === ref.name ? served.value.queueNames : [];
 }
@@ -92,7 +96,7 @@ function teamsThere(pool: string, pods: readonly Pod[]): readonly Team[] {
   });
 }
 
-function imageOf(pod: Pod | undefined): string {
+export function imageOf(pod: Pod | undefined): string {
   return pod?.spec?.containers?.find(({ name }) => name === 'worker')?.image ?? '';
 }
 
@@ -105,7 +109,7 @@ export function canHavePods({ spec }: WorkerPool): boolean {
  * Whether the pods may be older than the pool's spec: the operator or the cluster's Deployment controller has not
  * handled the newest spec yet.
  */
-function isTurning({ metadata, status }: WorkerPool, deployment: Deployment | undefined): boolean {
+export function isTurning({ metadata, status }: WorkerPool, deployment: Deployment | undefined): boolean {
   if (status?.observedGeneration !== metadata.generation || deployment === undefined) return true;
   return (deployment.status?.observedGeneration ?? 0) < (deployment.metadata.generation ?? 0);
 }

@@ -14,6 +14,7 @@ from celery import signals
 from celery.worker.consumer import Consumer
 from celery.worker.worker import WorkController
 
+from .app_routes import AppRoutes
 from .books_of_held_messages import open_books
 from .celery_replacements import replacements_for
 from .devices import Devices
@@ -76,7 +77,9 @@ def _connect_signals(parts: WorkerParts) -> None:
 
 def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> None:
     try:
-        parts.lease.concerns = concerns_of(sender.app, parts.settings, parts.pod.acks_late)
+        routes = AppRoutes(sender.app)
+        routes.show_to_inspect()
+        parts.lease.concerns = concerns_of(sender.app, parts.settings, parts.pod.acks_late, routes.queue_names())
     except Exception as error:
         log(f'the settings of the application could not be checked: {error!r}')
 

@@ -4,6 +4,7 @@
 OLDEST_CELERY = "5.2"
 NEWEST_CELERY = "5.7"
 UNFIT_EXIT_CODE = 78
+ROUTE_ATTRIBUTE = "arpeggio_route"
 
 # Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.
 RABBITMQ_BOOKS_PREFIX = "arp:amqp:{vhost}:"

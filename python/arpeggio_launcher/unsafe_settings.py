@@ -16,7 +16,7 @@ from celery.backends.redis import RedisBackend
 from .app_settings import AppSettings
 
 
-def concerns_of(app: Celery, settings: AppSettings, acks_late: bool) -> dict[str, list[str]]:
+def concerns_of(app: Celery, settings: AppSettings, acks_late: bool, queues: set[str]) -> dict[str, list[str]]:
     conf, backend = app.conf, type(app.backend)
     tasks = {name: task for name, task in app.tasks.items() if not name.startswith('celery.')}
     accepts = [str(each).rsplit('/')[-1] for each in conf.accept_content or []]
@@ -32,26 +32,9 @@ def concerns_of(app: Celery, settings: AppSettings, acks_late: bool) -> dict[str
         'ClientsLookElsewhere': _own_result_store(app),
         'PrefixDiffers': settings.other_prefixes,
         # The operator leaves out those that have a TaskQueue.
-        'QueueMissing': set(queues_in(conf.task_routes)),
+        'QueueMissing': queues,
     }
-    return {reason: sorted(what)[: 50 if reason == 'QueueMissing' else 5] for reason, what in found.items() if what}
-
-
-def queues_in(routes: object) -> list[str]:
-    """The queues that task_routes names. It is a dictionary, a list of pairs, or a list of both and of functions."""
-    if isinstance(routes, dict):
-        return [name for route in routes.values() for name in _queue_in(route)]
-    if not isinstance(routes, (list, tuple)):
-        return []
-    if len(routes) == 2 and not isinstance(routes[0], (dict, list, tuple)) and isinstance(routes[1], (str, dict)):
-        return _queue_in(routes[1])
-    return [name for each in routes for name in queues_in(each)]
-
-
-def _queue_in(route: object) -> list[str]:
-    queue = route.get('queue') if isinstance(route, dict) else route
-    name = getattr(queue, 'name', queue)
-    return [name] if isinstance(name, str) else []
+    return {reason: sorted(what)[: 200 if reason == 'QueueMissing' else 5] for reason, what in found.items() if what}
 
 
 def _own_result_store(app: Celery) -> list[str]:

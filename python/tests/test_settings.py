@@ -4,11 +4,11 @@ import pytest
 from celery import Celery
 from kombu import Queue
 
+from arpeggio_launcher.app_routes import queues_in
 from arpeggio_launcher.app_settings import AppSettings
 from arpeggio_launcher.devices import Devices
 from arpeggio_launcher.run_worker import command_of
 from arpeggio_launcher.servers import Servers
-from arpeggio_launcher.unsafe_settings import queues_in
 
 REDIS = 'redis://redis.invalid/0'
 
@@ -64,6 +64,7 @@ def test_our_options_stand_before_the_settings_of_the_command_line(pod_with):
         ({'a.*': 'io', 'b': {'queue': Queue('gpu')}, 'c': {'priority': 1}}, ['io', 'gpu']),
         (([('a.*', {'queue': 'io'}), ('b', 'gpu')],), ['io', 'gpu']),
         ([print, {'a': 'io'}, 'shop.route'], ['io']),
+        (['shop.one_router', 'shop.another'], []),
     ],
 )
 def test_queues_are_found_in_every_form_of_routes(routes, queues):

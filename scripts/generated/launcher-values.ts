@@ -9,6 +9,7 @@ import * as message from '#core/celery/task-message.ts';
 import { booksPrefix } from '#core/connection/amqp-broker.ts';
 import { goneValue, otherRefusals, refusalsOfStores } from '#core/connection/value-store-refusals.ts';
 import { valueVolumePath, volumeTroubles } from '#core/connection/value-volume.ts';
+import { routeAttribute } from '#core/from-celery/declared-options.ts';
 import { trafficFunctions } from '#core/traffic/traffic-script.ts';
 import { recordBytesKey, recordKey, writeNotesScript } from '#io/attempts/attempt-record.ts';
 import { BrokerKeys, DEAD_LETTERS } from '#io/brokers/broker-keys.ts';
@@ -25,6 +26,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     OLDEST_CELERY: celeryReleases.oldest,
     NEWEST_CELERY: celeryReleases.newest,
     UNFIT_EXIT_CODE: unfitExitCode,
+    ROUTE_ATTRIBUTE: routeAttribute,
   },
   'Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.': {
     RABBITMQ_BOOKS_PREFIX: booksPrefix('', { vhost: '{vhost}' }),

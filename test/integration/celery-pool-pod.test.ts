@@ -52,7 +52,7 @@ describe('a container of a Celery pool', () => {
       env: { SHOP_OVERRULES: 'yes' },
       concerns: {
         ...{ ClientsLookElsewhere: ['rpc'], SettingOverruled: ['task_acks_late'] },
-        ...{ PrefixDiffers: ['own: (keyPrefix)'], QueueMissing: ['feeds', 'money'] },
+        ...{ PrefixDiffers: ['own: (keyPrefix)'], QueueMissing: ['celery', 'feeds', 'money'] },
       },
     },
   ])('tells which settings of its app would lose or hide work: $release', async (row) => {

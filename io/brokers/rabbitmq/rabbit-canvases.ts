@@ -3,7 +3,7 @@ import { revokedIds } from '#core/celery/control-message.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, DEAD_LETTERS, MARKED_SECONDS } from '../broker-keys.ts';
 import { MOST_CANVASES, type CanvasBroker, type WaitingMessage } from '../canvas-broker.ts';
-import { DeclaredTasks, type DeclaredAnswer } from '../declared-tasks.ts';
+import { DeclaredTasks, type DeclaredAnswer, type PoolApps } from '../declared-tasks.ts';
 import { messageId } from '../message-text.ts';
 import { answered } from '../redis/answered.ts';
 import { markScript } from '../redis/scripts.ts';
@@ -75,8 +75,8 @@ export class RabbitCanvases implements CanvasBroker {
     return revokedBefore(this.#options.questions, revoked, this.#closed.signal);
   }
 
-  declaredTasks(maxAgeMs: number): Promise<DeclaredAnswer> {
-    return this.#declared.read(maxAgeMs);
+  declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredAnswer> {
+    return this.#declared.read(maxAgeMs, apps);
   }
 
   close(): void {

@@ -4,7 +4,7 @@ import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { BrokerKeys, DEAD_LETTERS } from '../broker-keys.ts';
 import type { DeadLetter } from '../broker.ts';
 import { MOST_CANVASES, type CanvasBroker, type WaitingMessage } from '../canvas-broker.ts';
-import { DeclaredTasks, type DeclaredAnswer } from '../declared-tasks.ts';
+import { DeclaredTasks, type DeclaredAnswer, type PoolApps } from '../declared-tasks.ts';
 import { revokedBefore } from '../revoked-before.ts';
 import { answered } from './answered.ts';
 import { canvasListener } from './canvas-listener.ts';
@@ -109,8 +109,8 @@ export class RedisCanvases implements CanvasBroker {
     return revokedBefore(this.#questions, revoked, this.#closed.signal);
   }
 
-  declaredTasks(maxAgeMs: number): Promise<DeclaredAnswer> {
-    return this.#declared.read(maxAgeMs);
+  declaredTasks(maxAgeMs: number, apps: PoolApps): Promise<DeclaredAnswer> {
+    return this.#declared.read(maxAgeMs, apps);
   }
 
   close(): void {

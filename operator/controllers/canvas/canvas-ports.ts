@@ -4,6 +4,7 @@ import type { ResultStore } from '#io/results/result-store.ts';
 import type { ConnectionRegistry } from '../../connections/connection-registry.ts';
 import type { ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';
 import { openSubscriber } from '../../connections/open-subscriber.ts';
+import { AppInquiries } from './app-inquiries.ts';
 import { TaskOptions } from './task-options.ts';
 
 /** What the controllers of canvases use of a connection. */
@@ -11,6 +12,7 @@ export interface CanvasPorts {
   readonly connection: OpenConnection;
   readonly canvases: CanvasBroker;
   readonly taskOptions: TaskOptions;
+  readonly inquiries: AppInquiries;
   readonly results: Pick<ResultStore, 'read' | 'store'>;
 }
 
@@ -55,6 +57,7 @@ function openPorts(connection: OpenConnection): CanvasPorts {
     connection,
     canvases: broker.openCanvases(),
     taskOptions: new TaskOptions(),
+    inquiries: new AppInquiries(),
     results: new RedisResultStore({
       client: results,
       openSubscriber: () => openSubscriber(ref, settings, operatorResults),

@@ -27,8 +27,8 @@ export interface WantedWorkflow {
   readonly id: string;
   readonly wanted: KubeObject;
   readonly notes: readonly string[];
-  /** Tasks of which no worker has said how clients send them. */
-  readonly undeclared: readonly string[];
+  /** The names of the tasks that it calls. */
+  readonly tasks: readonly string[];
 }
 
 export interface CanvasEnd {
@@ -52,14 +52,13 @@ export function readCanvas(text: string, { queue, declared, deps }: CanvasSurrou
   const { id, argsText } = message.value;
   if (argsText.length > mostCanvasMiB * 1024 * 1024) return { is: 'End', id, end: tooLong };
   const queues = new CeleryQueues(queue, deps.reflectors);
-  const undeclared = new Set<string>();
+  const tasks = new Set<string>();
   const context: CanvasContext = {
     nowMs: deps.nowMs(),
     taskQueueOf: (name) => queues.taskQueueOf(name),
     declaredOf: (task) => {
-      if (Object.hasOwn(declared, task)) return queues.known(declared[task] ?? {});
-      undeclared.add(task);
-      return {};
+      tasks.add(task);
+      return Object.hasOwn(declared, task) ? queues.optionsOf(task, declared[task] ?? {}) : {};
     },
   };
   try {
@@ -67,7 +66,7 @@ export function readCanvas(text: string, { queue, declared, deps }: CanvasSurrou
     if (judged.verdict === 'End') return { is: 'End', id, end: judged };
     const wanted = buildWorkflow(message.value, judged.translation, queue);
     if (stringifyJson(wanted).length > mostRequestBytes) return { is: 'End', id, end: tooLarge };
-    return { is: 'Workflow', id, wanted, notes: judged.translation.notes, undeclared: [...undeclared] };
+    return { is: 'Workflow', id, wanted, notes: judged.translation.notes, tasks: [...tasks] };
   } catch (error) {
     deps.log.warn({ id, err: error }, 'a canvas cannot be read');
     const why = error instanceof RangeError ? 'it is nested too deeply or too large' : String(error);

@@ -5,25 +5,15 @@ import { encodeException } from '#core/celery/exception.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
-import type { DeclaredAnswer } from '#io/brokers/declared-tasks.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { sentCanvasOf, workflowNameOf } from './canvas-workflow.ts';
-import {
-  canvasFailure,
-  judgeOversized,
-  readCanvas,
-  revokedCanvas,
-  tooLarge,
-  type CanvasEnd,
-  type CanvasReading,
-} from './read-canvas.ts';
-import { patienceMs } from './task-options.ts';
+import { canvasFailure, tooLarge, type CanvasEnd, type CanvasReading } from './read-canvas.ts';
+import { readInformed } from './read-informed.ts';
 
 /** `Waits`: the message stays in its queue until more workers have said how clients send its tasks. */
 type Taken = 'Workflow' | 'Ended' | 'Waits';
@@ -144,43 +134,4 @@ async function storeEnd(id: string, { status, exception }: CanvasEnd, { results 
   const resultText = encodeException(exception);
   const dateDone = new Date().toISOString().replace('Z', '+00:00');
   await results.store([{ id, text: encodeResultMeta({ id, status, resultText, dateDone }), isForWorkers: true }]);
-}
-
-/** Resolves to undefined if the canvas has to wait until the workers have said more about its tasks. */
-async function readInformed(
-  { text, oversizedId, isRevoked }: WaitingMessage,
-  { queue, deps, ports }: Place & { readonly ports: CanvasPorts },
-): Promise<CanvasReading | undefined> {
-  if (oversizedId !== undefined) return judgeOversized(oversizedId);
-  if (isRevoked === true) {
-    const reading = readCanvas(text, { queue, declared: {}, deps });
-    return reading.is === 'Workflow' ? revokedCanvas(reading.id) : reading;
-  }
-  const informed = await ports.taskOptions.readWith(
-    (maxAgeMs) => declaredTasks(ports, { maxAgeMs, deps }),
-    ({ options }) => {
-      const reading = readCanvas(text, { queue, declared: options, deps });
-      return { reading, undeclared: reading.is === 'Workflow' ? reading.undeclared : [] };
-    },
-  );
-  if (informed === undefined) return undefined;
-  const { silent } = informed;
-  const { reading, undeclared } = informed.reading;
-  if (reading.is !== 'Workflow' || silent === 0) return reading;
-  const note = `${silent} Celery ${silent === 1 ? 'worker has' : 'workers have'} not answered for ${patienceMs / 1_000} s, so the queue and priority that @app.task(…) or task_routes give to ${undeclared.join(', ')} may be missing`;
-  return { ...reading, notes: [...reading.notes, note] };
-}
-
-/** Without the right to ask the workers, the calls themselves have to say all. */
-async function declaredTasks(
-  { canvases, connection }: CanvasPorts,
-  { maxAgeMs, deps: { log } }: { readonly maxAgeMs: number; readonly deps: ControllerDeps },
-): Promise<DeclaredAnswer> {
-  try {
-    return await canvases.declaredTasks(maxAgeMs);
-  } catch (error) {
-    if (!(error instanceof BrokerUnavailable && error.isForbidden)) throw error;
-    log.warn({ ...connection.ref, err: error }, 'Celery workers cannot be asked for the options of their tasks');
-    return { options: {}, silent: 0 };
-  }
 }

@@ -45,7 +45,7 @@ export interface PoolObservation {
   readonly closedSlots?: number;
 }
 
-type Deps = Pick<ControllerDeps, 'reflectors' | 'connections' | 'depths' | 'stuckPools' | 'config'> & {
+type Deps = Pick<ControllerDeps, 'reflectors' | 'connections' | 'depths' | 'stuckPools' | 'askedPools' | 'config'> & {
   readonly taskTimes: Pick<TaskTimes, 'meanOf'>;
 };
 
@@ -94,7 +94,9 @@ function observeWork(
     },
   });
   const asked = { ref: queues.ref, asked: reading.unknown ?? [] };
-  const isWanted = asked.asked.length > 0 && isAskedFor(pool, asked, { reflectors, defaultImage: config.workerImage });
+  const isWanted =
+    deps.askedPools?.has(keyOf(pool)) === true ||
+    (asked.asked.length > 0 && isAskedFor(pool, asked, { reflectors, defaultImage: config.workerImage }));
   const slots = slotsOf(pods, reading);
   const reporting = reportingPods(pods, reading);
   const seen = {
@@ -113,7 +115,7 @@ function runningIn({ leases }: DepthReading): ReadonlyMap<string, number> {
   return new Map(leases.map(({ podUid, busy, done }) => [podUid, done?.running ?? busy]));
 }
 
-/** A task that the other pools do not know needs a worker of this pool, even if the others have enough capacity. */
+/** A task that the other pools do not know needs a worker of this pool, and so does a question about its routes. */
 function atLeastOne(demand: Demand | undefined): Demand | undefined {
   return demand === undefined || sumDemand(demand) > 0 ? demand : { ...demand, waiting: 1 };
 }

@@ -25,7 +25,10 @@ export function createWorkerPoolController(deps: ControllerDeps): ControllerSetu
   };
 }
 
-function wireObjects({ reflectors, stuckPools }: ControllerDeps, running: RunningController): (() => void)[] {
+function wireObjects(
+  { reflectors, stuckPools, askedPools }: ControllerDeps,
+  running: RunningController,
+): (() => void)[] {
   const { workerPools, taskQueues, deployments, pods } = reflectors;
   const enqueueAllOf = (namespace: string): void => {
     for (const pool of workerPools.group(namespace)) running.enqueue(keyOf(pool));
@@ -45,6 +48,7 @@ function wireObjects({ reflectors, stuckPools }: ControllerDeps, running: Runnin
     }),
     // Other pools do the work that a stuck pool cannot do.
     stuckPools.subscribe(enqueueAllOf),
+    ...(askedPools === undefined ? [] : [askedPools.subscribe((key) => running.enqueue(key))]),
     deployments.subscribe(onOwned),
     pods.subscribe(onOwned),
   ];

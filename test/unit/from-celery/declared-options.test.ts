@@ -16,8 +16,24 @@ describe('what a worker says about its tasks', () => {
       heavy: { queue: 'gpu', priority: 3 },
       plain: {},
       'video.cut': { queue: 'video' },
-      'video.mail': { routing_key: 'mail', expires: 60.5 },
+      'video.mail': { queue: 'video', expires: 60.5 },
     });
+  });
+
+  test('is the answer of its own router if it has one, whatever the settings seem to say', () => {
+    const told = ['cut a video [queue=7 expires=5 arpeggio_route={"queue": "a queue=b", "priority": 1}]'];
+    expect(readDeclared(told, conf)).toEqual({ 'cut a video': { queue: 'a queue=b', priority: 1, expires: 5 } });
+  });
+
+  test.each([
+    { conf: { CELERY_TASK_ROUTES: { plain: 'heavy' } }, route: { queue: 'heavy' } },
+    { conf: { CELERY_DEFAULT_QUEUE: 'site' }, route: { queue: 'site', isDefault: true } },
+    {
+      conf: { task_routes: ['shop.by_size'] },
+      route: { doubt: 'only the workers of a pool can ask shop.by_size of task_routes' },
+    },
+  ])('follows from the settings $conf', (row) => {
+    expect(readDeclared(['plain'], row.conf)).toEqual({ plain: row.route });
   });
 
   test.each([

@@ -215,6 +215,14 @@ describe('a wide group of one task', () => {
   });
 });
 
+test.each([
+  { options: { eta: '2027-01-31 08:00:00+00:00' }, fields: { eta: '2027-01-31T08:00:00Z' } },
+  { options: { countdown: '30', time_limit: '1.5' }, fields: { countdown: '30s', timeLimit: '1500ms' } },
+  { options: { queue: "<unbound Queue gpu -> <unbound Exchange ''(direct)> -> >" }, fields: { queue: 'gpu' } },
+])('options that Python printed as text are read: $options', ({ options, fields }) => {
+  expect(translateCanvas(sig('a', [], { options }))).toMatchObject({ value: { spec: fields, notes: [] } });
+});
+
 describe('what has no counterpart', () => {
   const linked = (link: object) => JSON.stringify(chain([sig('a'), sig('b', [], { options: { link: [link] } })]));
   test.each([
@@ -234,6 +242,13 @@ describe('what has no counterpart', () => {
       says: 'goes to the queue ???, which no TaskQueue can have',
     },
     { text: JSON.stringify(sig('a', [], { options: { eta: 'soon' } })), says: 'canvas.options.eta is no datetime' },
+    { text: '{"task": "a", "options": {"countdown": NaN}}', says: 'canvas.options.countdown is no number' },
+    { text: '{"task": "a", "options": {"priority": "high"}}', says: 'canvas.options.priority is no number: "high"' },
+    { text: '{"task": "a", "options": {"queue": 7}}', says: 'canvas.options.queue is no name of a queue: 7' },
+    {
+      text: JSON.stringify(sig('a', [], { options: { link_error: [chain([sig('b'), sig('c')])] } })),
+      says: 'give link_error one task that starts this chain, so that it still runs after a failure',
+    },
     { text: JSON.stringify(sig('a', [{ $result: 'b' }])), says: 'canvas.args holds the key $result' },
     { text: '{"task": "a", "args": [[NaN]]}', says: 'canvas.args holds NaN' },
     {

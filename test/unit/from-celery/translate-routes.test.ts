@@ -24,7 +24,7 @@ describe('TaskQueues from the settings of an app', () => {
     },
     {
       why: 'a list of objects',
-      routes: [{ 'feed.*': { routing_key: 'feeds' } }, { 'web.load': 'feeds', 'feed.*': 'late' }],
+      routes: [{ 'feed.*': { queue: 'feeds', routing_key: 'feed' } }, { 'web.load': 'feeds', 'feed.*': 'late' }],
     },
   ])('task_routes as $why', ({ routes }) => {
     expect(translated({ 'celery@a': { task_routes: routes }, 'celery@b': {} }).queues).toEqual([feeds, rest]);
@@ -43,12 +43,84 @@ describe('TaskQueues from the settings of an app', () => {
   test.each([
     { routes: ['<function route at 0x7f>', { a: 'b' }], says: 'which only Celery can ask' },
     { routes: [["re.compile('(a|b)')", { queue: 'q' }]], says: 'is no name and no glob' },
-    { routes: { a: { priority: 3 } }, says: 'the route of a names no queue' },
+    { routes: { a: { priority: 3 } }, says: 'the route of a sets priority' },
+    { routes: { a: { routing_key: 'q' } }, says: 'so Celery sends it to the default queue celery' },
+    { routes: { a: { exchange: 'jobs', routing_key: 'q' } }, says: 'sends the routing key q to no queue' },
+    { routes: { a: { exchange: 'jobs', routing_key: '********' } }, says: 'hides its routing key' },
+    { routes: { 'api.load': '********' }, says: 'hides its queue' },
     { routes: { a: { queue: 'q', priority: 3 } }, says: 'the route of a sets priority' },
-    { routes: { a: { queue: 'a queue' } }, says: 'has a name that no TaskQueue can have' },
+    { routes: { a: { queue: 'a,b' } }, says: 'has a name that no TaskQueue can have' },
     { routes: { 'a.*': 'one', 'a.b*': 'other' }, says: 'Celery sends what both a.* and a.b* match to one' },
   ])('a note says: $says', ({ routes, says }) => {
     expect(translated({ task_routes: routes }).notes).toEqual([expect.stringContaining(says)]);
+  });
+
+  test.each([
+    { CELERY_TASK_DEFAULT_QUEUE: 'site', CELERY_TASK_ROUTES: { a: { queue: 'heavy' } } },
+    { CELERY_DEFAULT_QUEUE: 'site', CELERY_ROUTES: { a: { queue: { name: 'heavy' } } } },
+    { JOBS_TASK_DEFAULT_QUEUE: 'site', JOBS_TASK_ROUTES: { a: 'heavy' }, task_routes: null },
+  ])('the names of Django and of Celery 3 count: %j', (settings) => {
+    const queues = [
+      { name: 'heavy', spec: { routes: ['a'] } },
+      { name: 'default', spec: { queueName: 'site' } },
+    ];
+    expect(translated({ 'w@h': settings })).toEqual({ queues, notes: [] });
+    expect(translated(settings)).toEqual({ queues, notes: [] });
+  });
+
+  test('each router that is given by its name is in a note, and the table beside it is read', () => {
+    const { queues, notes } = translated({ task_routes: ['shop.by_size', 'shop.by_app'] });
+    expect(queues).toEqual([rest]);
+    expect(notes).toEqual([expect.stringContaining('shop.by_size'), expect.stringContaining('shop.by_app')]);
+    expect(translated(['shop.by_size', { 'feed.*': 'feeds', 'web.load': 'feeds' }]).queues).toEqual([feeds, rest]);
+  });
+
+  test('a glob of an earlier router counts before a name of a later one', () => {
+    expect(translated([{ 'a.*': 'one' }, { 'a.b': 'other' }]).queues).toEqual([
+      { name: 'one', spec: { routes: ['a.*'] } },
+      rest,
+    ]);
+  });
+
+  const jobs = { name: 'jobs', type: 'topic' };
+  test.each([
+    {
+      form: 'an object',
+      queues: {
+        celery: { exchange: 'jobs', exchange_type: 'topic' },
+        images: {
+          ...{ exchange: 'jobs', exchange_type: 'topic', routing_key: 'jobs.*.#' },
+          queue_arguments: { 'x-max-priority': 5 },
+        },
+      },
+    },
+    {
+      form: 'inspect conf shows it',
+      queues: [
+        { name: 'celery', exchange: jobs, routing_key: 'celery', max_priority: null, bindings: [] },
+        { name: 'images', exchange: null, max_priority: 5, bindings: [{ exchange: jobs, routing_key: '#.small' }] },
+      ],
+    },
+  ])('a routing key finds its queue in task_queues as $form', ({ queues }) => {
+    const settings = { task_queues: queues, task_routes: { resize: { routing_key: 'jobs.image.small' } } };
+    expect(translated(settings)).toEqual({
+      queues: [{ name: 'images', spec: { maxPriority: 5, routes: ['resize'] } }, rest],
+      notes: [],
+    });
+  });
+
+  test('printed queues are read with a note, and two queues never get one name', () => {
+    const printed = ['a_b', 'a-b', 'default'].map(
+      (name) => `<unbound Queue ${name} -> <unbound Exchange ''(direct)> -> >`,
+    );
+    const { queues, notes } = translated({ task_queues: printed });
+    expect(queues.map(({ name, spec }) => `${name} ${String(spec['queueName'])}`)).toEqual([
+      'a-b a_b',
+      'a-b-2 a-b',
+      'default-2 default',
+      'default celery',
+    ]);
+    expect(notes).toEqual([expect.stringContaining('lacks queue_arguments')]);
   });
 
   test('globs in the order in which TaskQueues ask them need no note', () => {

@@ -1,0 +1,137 @@
+import { stringifyJson } from '#core/base/json-text.ts';
+import { settingOf, textSettingOf } from './celery-settings.ts';
+import type { Notes } from './notes.ts';
+import { usualDefaultQueue } from './task-queue-name.ts';
+import { isFields, named, type Fields } from './wire-signature.ts';
+
+/** Messages for this exchange with a fitting routing key reach the queue. */
+export interface Binding {
+  readonly exchange: string;
+  readonly type: string;
+  readonly key: string;
+}
+
+/** A queue as an app declares it. */
+export interface AppQueue {
+  readonly name: string;
+  /** Those of RabbitMQ, such as `x-max-priority`. */
+  readonly arguments: Fields;
+  readonly bindings: readonly Binding[];
+}
+
+export interface AppQueues {
+  readonly defaultQueue: string;
+  readonly listed: readonly AppQueue[];
+  /** The queue of this name, also if the app makes it only when a task goes there. */
+  named(name: string): AppQueue;
+}
+
+/** How Python prints a `kombu.Queue`. */
+const printedQueue = /<(?:unbound )?Queue (\S+) -> (?:<(?:unbound )?Exchange (?:''|(\S*))\((\w+)\)> -> ([^>\s]*))?/g;
+
+/** The name of a queue that is given as text, or as a `kombu.Queue` in JSON or in print. */
+export function queueNameIn(value: unknown): string | undefined {
+  const name = isFields(value) ? value['name'] : value;
+  return typeof name === 'string' ? ([...name.matchAll(printedQueue)][0]?.[1] ?? name) : undefined;
+}
+
+/** Reads `task_queues`, and the settings that apply to queues which it does not list. */
+export function readAppQueues(settings: Fields, notes: Notes): AppQueues {
+  const defaultQueue = textSettingOf(settings, 'task_default_queue') ?? usualDefaultQueue;
+  const usual: Binding = {
+    exchange: textSettingOf(settings, 'task_default_exchange') ?? defaultQueue,
+    type: textSettingOf(settings, 'task_default_exchange_type') ?? 'direct',
+    key: textSettingOf(settings, 'task_default_routing_key') ?? defaultQueue,
+  };
+  const maxPriority = settingOf(settings, 'task_queue_max_priority');
+  const ofAll = maxPriority === undefined ? {} : { 'x-max-priority': maxPriority };
+  const ofType = (setting: string): Fields =>
+    settingOf(settings, setting) === 'quorum' ? { 'x-queue-type': 'quorum' } : {};
+  const given = entriesIn(settingOf(settings, 'task_queues'), notes).map((entry) => queueOf(entry, usual, notes));
+  const own = { name: defaultQueue, arguments: ofType('task_default_queue_type'), bindings: [usual] };
+  const listed = (given.length > 0 ? given : [own]).map((queue) => ({
+    ...queue,
+    arguments: { ...ofAll, ...queue.arguments },
+  }));
+  const missing = (name: string): AppQueue => ({
+    name,
+    arguments: { ...ofAll, ...ofType('task_create_missing_queue_type') },
+    bindings: [{ exchange: name, type: 'direct', key: name }],
+  });
+  return { defaultQueue, listed, named: (name) => listed.find((queue) => queue.name === name) ?? missing(name) };
+}
+
+type Entry = Fields & { readonly name: string };
+
+function entriesIn(value: unknown, notes: Notes): readonly Entry[] {
+  if (isFields(value))
+    return Object.entries(value).flatMap(([name, options]) =>
+      isFields(options) ? [{ routing_key: name, ...options, name }] : entryIn(options, notes),
+    );
+  return (Array.isArray(value) ? value : [value ?? []].flat()).flatMap((each: unknown) => entryIn(each, notes));
+}
+
+function entryIn(value: unknown, notes: Notes): readonly Entry[] {
+  if (isFields(value) && typeof value['name'] === 'string') {
+    if (!value['name'].startsWith('bcast.')) return [{ ...value, name: value['name'] }];
+  } else if (typeof value === 'string') {
+    const printed = [...value.matchAll(printedQueue)];
+    if (printed.length > 0) {
+      notes.add(
+        'printed queues',
+        'task_queues is given as text, which lacks queue_arguments; use celery inspect conf --json, or kubectl arpeggio init',
+      );
+      return printed.map(([, name = '', exchange, type, key]) => ({
+        name,
+        exchange,
+        exchange_type: type,
+        routing_key: key,
+      }));
+    }
+  }
+  const text = named(queueNameIn(value) ?? stringifyJson(value));
+  notes.add(`entry ${text}`, `task_queues has ${text}, which is no queue that a pool can serve, and is left out`);
+  return [];
+}
+
+function queueOf(entry: Entry, usual: Binding, notes: Notes): AppQueue {
+  const { name, queue_arguments: given, bindings } = entry;
+  if (entry['durable'] === false || entry['auto_delete'] === true || entry['exclusive'] === true)
+    notes.add(`transient ${name}`, `the queue ${named(name)} is declared as transient, and a TaskQueue is durable`);
+  const bound = Array.isArray(bindings) ? bindings.filter(isFields) : [];
+  return {
+    name,
+    arguments: { ...shortHandsOf(entry), ...(isFields(given) ? given : {}) },
+    bindings: (bound.length > 0 ? bound : [entry]).map((each) => bindingOf(each, usual)),
+  };
+}
+
+/** Options of `kombu.Queue` that stand for arguments, each with the factor from its unit to RabbitMQ's. */
+const shortHands = [
+  ['max_priority', 1],
+  ['max_length', 1],
+  ['max_length_bytes', 1],
+  ['message_ttl', 1_000],
+  ['expires', 1_000],
+] as const;
+
+function shortHandsOf(entry: Fields): Fields {
+  return Object.fromEntries(
+    shortHands.flatMap(([name, factor]) => {
+      const value = entry[name] ?? undefined;
+      if (value === undefined) return [];
+      return [[`x-${name.replaceAll('_', '-')}`, Math.trunc(Number(stringifyJson(value)) * factor)]];
+    }),
+  );
+}
+
+function bindingOf(entry: Fields, usual: Binding): Binding {
+  const given = entry['exchange'];
+  const { name, type } = isFields(given) ? given : { name: given, type: entry['exchange_type'] };
+  const key = [entry['binding_key'], entry['routing_key']].find((each) => typeof each === 'string' && each !== '');
+  const hasOwn = typeof name === 'string' && name !== '';
+  return {
+    ...(hasOwn ? { exchange: name, type: typeof type === 'string' ? type : 'direct' } : usual),
+    key: typeof key === 'string' ? key : usual.key,
+  };
+}

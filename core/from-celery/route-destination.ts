@@ -1,0 +1,70 @@
+import { fail, ok, type Result } from '#core/base/result.ts';
+import { queueNameIn, type AppQueues, type Binding } from './app-queues.ts';
+import { hiddenValue } from './celery-settings.ts';
+import { named, type Fields } from './wire-signature.ts';
+
+/**
+ * The queue that a message with these options reaches, or a clause that says why no single queue is known. It follows
+ * Celery's `send_task_message` and then the bindings, as `app_routes.py` of the launcher does.
+ */
+export function destinationOf(options: Fields, queues: AppQueues): Result<string, string> {
+  const address = { exchange: nameIn(options['exchange']), key: nameIn(options['routing_key']) };
+  const queue = nameIn(options['queue']);
+  if (queue === hiddenValue) return fail('celery inspect conf hides its queue');
+  if (queue === undefined && address.exchange !== undefined) return boundTo(address, queues);
+  const name = queue ?? queues.defaultQueue;
+  const exchange = usedExchange(options, queues.named(name).bindings[0]);
+  if (exchange === undefined || address.key === undefined) return ok(name);
+  const found = boundTo({ exchange, key: address.key }, queues);
+  // An app that names a queue beside a key means the key of that queue.
+  return found.ok || queue === undefined ? found : ok(name);
+}
+
+/** Undefined if Celery sends straight to the queue, as it does when the queue's own exchange is direct. */
+function usedExchange(options: Fields, own: Binding | undefined): string | undefined {
+  const isDirect = (nameIn(options['exchange_type']) ?? own?.type) === 'direct';
+  return nameIn(options['exchange']) ?? (isDirect ? undefined : own?.exchange);
+}
+
+function nameIn(value: unknown): string | undefined {
+  const name = queueNameIn(value);
+  // Python prints an exchange as `Exchange jobs(topic)`.
+  return name === '' ? undefined : name?.replace(/^(?:<(?:unbound )?)?Exchange (\S+)\(\w+\)>?$/, '$1');
+}
+
+interface Address {
+  readonly exchange: string | undefined;
+  readonly key: string | undefined;
+}
+
+function boundTo({ exchange = '', key = '' }: Address, { listed }: AppQueues): Result<string, string> {
+  const candidates = listed.map(({ name, bindings }) => ({
+    name,
+    bindings: bindings.filter((binding) => binding.exchange === exchange),
+  }));
+  if (key === hiddenValue) return fail('celery inspect conf hides its routing key');
+  const names = candidates.filter(({ bindings }) => bindings.some((each) => fits(each, key))).map(({ name }) => name);
+  const [name, other] = names;
+  if (name !== undefined && other === undefined) return ok(name);
+  const reached = names.join(' and ') || 'no queue of task_queues';
+  return fail(`the exchange ${named(exchange)} sends the routing key ${named(key)} to ${named(reached)}`);
+}
+
+function fits({ type, key: pattern }: Binding, key: string): boolean {
+  if (type === 'topic') return fitsTopic(pattern.split('.'), key.split('.'));
+  return type === 'fanout' || pattern === key;
+}
+
+/** In a binding, `*` stands for one word and `#` for any number of words. */
+function fitsTopic(pattern: readonly string[], words: readonly string[]): boolean {
+  // The numbers of words that the pattern can have matched so far, in ascending order.
+  let counts = [0];
+  for (const part of pattern) {
+    const [least = Infinity] = counts;
+    counts =
+      part === '#'
+        ? Array.from({ length: words.length + 1 }, (_, count) => count).filter((count) => count >= least)
+        : counts.filter((at) => at < words.length && (part === '*' || part === words[at])).map((at) => at + 1);
+  }
+  return counts.includes(words.length);
+}

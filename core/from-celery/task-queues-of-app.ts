@@ -1,0 +1,80 @@
+import { defined } from '#core/base/defined.ts';
+import { stringifyJson } from '#core/base/json-text.ts';
+import { taskQueueSpecSchema } from '#core/resources/task-queue.ts';
+import type { AppQueue } from './app-queues.ts';
+import { numberOf } from './celery-time.ts';
+import { defaultTaskQueue, taskQueueName } from './task-queue-name.ts';
+import { named, type Fields } from './wire-signature.ts';
+
+/** A queue of an app, with the names or globs of the tasks that go there. */
+export interface RoutedAppQueue extends Pick<AppQueue, 'name' | 'arguments'> {
+  readonly routes: readonly string[];
+}
+
+/** A TaskQueue to be written. */
+export interface TranslatedQueue {
+  readonly name: string;
+  readonly spec: Fields;
+}
+
+/** The TaskQueue for each queue of an app. `leftOut` hears a sentence for each value that no TaskQueue can have. */
+export function taskQueuesOfApp(
+  queues: readonly RoutedAppQueue[],
+  { defaultQueue, leftOut }: { readonly defaultQueue: string; readonly leftOut: (sentence: string) => void },
+): readonly TranslatedQueue[] {
+  const taken = new Set([defaultTaskQueue]);
+  return queues.flatMap((queue) => {
+    const wanted = taskQueueName(queue.name, defaultQueue);
+    if (wanted === undefined || !isAccepted({ queueName: queue.name })) {
+      leftOut(`the queue ${named(queue.name)} has a name that no TaskQueue can have; rename it`);
+      return [];
+    }
+    const name = queue.name === defaultQueue ? wanted : freeName(wanted, taken);
+    const spec = {
+      ...(name === queue.name ? {} : { queueName: queue.name }),
+      ...argumentFieldsOf(queue, leftOut),
+      ...routesOf(queue, leftOut),
+    };
+    return [{ name, spec }];
+  });
+}
+
+/** `high_priority` and `high-priority` are two queues. */
+function freeName(wanted: string, taken: Set<string>): string {
+  let name = wanted;
+  for (let number = 2; taken.has(name); number += 1) name = `${wanted}-${number}`;
+  taken.add(name);
+  return name;
+}
+
+function isAccepted(spec: Fields): boolean {
+  return taskQueueSpecSchema.safeParse(spec).success;
+}
+
+function routesOf({ name, routes }: RoutedAppQueue, leftOut: (sentence: string) => void): Fields {
+  const accepted = [...new Set(routes)].filter((route) => {
+    if (isAccepted({ routes: [route] })) return true;
+    leftOut(`the route ${named(route)} of the queue ${named(name)} is no name that a TaskQueue can list`);
+    return false;
+  });
+  if (accepted.length === 0) return {};
+  if (isAccepted({ routes: accepted })) return { routes: accepted };
+  leftOut(`the queue ${named(name)} has ${accepted.length} routes, which are too many for a TaskQueue; write globs`);
+  return {};
+}
+
+function argumentFieldsOf(queue: RoutedAppQueue, leftOut: (sentence: string) => void): Fields {
+  const fields: Record<string, unknown> = {};
+  for (const [name, value] of Object.entries(queue.arguments)) {
+    const field = defined({
+      queueType: name === 'x-queue-type' ? value : undefined,
+      maxPriority: name === 'x-max-priority' ? numberOf(value) : undefined,
+    });
+    if (Object.keys(field).length > 0 && isAccepted(field)) Object.assign(fields, field);
+    else
+      leftOut(
+        `the queue ${named(queue.name)} has the argument ${named(name)}: ${named(stringifyJson(value))}, which a TaskQueue cannot have; on RabbitMQ, let the app create the queue before you apply this`,
+      );
+  }
+  return fields;
+}

@@ -1,0 +1,74 @@
+import { durationText } from '#core/base/duration-text.ts';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { StuckPool } from '../../conditions/pool-stuck.ts';
+import { canHavePods } from '../../observed/crews.ts';
+import { patienceMs } from './task-options.ts';
+
+/** A pod may need a new node and a large image. */
+export const startWithinMs = 600_000;
+
+/** A pool whose app has not said how it routes its tasks. */
+export interface SilentPool {
+  readonly pool: WorkerPool;
+  readonly app: string;
+  readonly hasReadyPod: boolean;
+  readonly stuck: StuckPool | undefined;
+}
+
+export type Inquiry =
+  /** Canvases wait for a pod of this pool. `isNew`: they did not before. */
+  | { readonly waitsFor: WorkerPool; readonly isNew: boolean }
+  /** Canvases go on. One clause for each pool says why it cannot be asked. */
+  | { readonly failures: readonly string[] };
+
+interface Begun {
+  readonly atMs: number;
+  readySinceMs?: number | undefined;
+}
+
+/** Chooses the pool that is asked next: one at a time, the cheapest first, and each for a limited time. */
+export class AppInquiries {
+  /** By pool and app. */
+  readonly #begun = new Map<string, Begun>();
+
+  /** `silent`: all such pools of the connection. */
+  next(silent: readonly SilentPool[], nowMs: number): Inquiry {
+    const keys = new Set(silent.map(keyOf));
+    for (const key of this.#begun.keys()) if (!keys.has(key)) this.#begun.delete(key);
+    const failures: string[] = [];
+    for (const each of silent.toSorted((one, other) => costOf(one) - costOf(other))) {
+      const known = this.#begun.get(keyOf(each));
+      const begun = known ?? { atMs: nowMs };
+      begun.readySinceMs ??= each.hasReadyPod ? nowMs : undefined;
+      const failure = obstacleOf(each) ?? lateness(begun, nowMs);
+      if (failure === undefined) {
+        this.#begun.set(keyOf(each), begun);
+        return { waitsFor: each.pool, isNew: known === undefined };
+      }
+      failures.push(`WorkerPool ${each.pool.metadata.name} ${failure}`);
+    }
+    return { failures };
+  }
+}
+
+function keyOf({ pool, app }: SilentPool): string {
+  return `${pool.metadata.uid} ${app}`;
+}
+
+function costOf({ pool, hasReadyPod, stuck }: SilentPool): number {
+  if (hasReadyPod) return 0;
+  return (pool.spec.accelerator === undefined ? 1 : 2) + (stuck?.condition === 'PodsSchedulable' ? 2 : 0);
+}
+
+/** A pod without a node is no obstacle, because an autoscaler may be adding one. */
+function obstacleOf({ pool, stuck, hasReadyPod }: SilentPool): string | undefined {
+  if (hasReadyPod) return undefined;
+  if (!canHavePods(pool)) return 'may have no pod';
+  return stuck?.condition === 'Ready' && stuck.isStarting !== true ? `cannot run a pod (${stuck.reason})` : undefined;
+}
+
+function lateness({ atMs, readySinceMs }: Begun, nowMs: number): string | undefined {
+  if (readySinceMs !== undefined)
+    return nowMs - readySinceMs < patienceMs ? undefined : `has not answered for ${durationText(patienceMs)}`;
+  return nowMs - atMs < startWithinMs ? undefined : `has had no ready pod for ${durationText(startWithinMs)}`;
+}

@@ -1,0 +1,106 @@
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import { BrokerUnavailable } from '#io/brokers/broker.ts';
+import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
+import type { DeclaredAnswer } from '#io/brokers/declared-tasks.ts';
+import { keyOf } from '#io/kube/object.ts';
+import { resources } from '#io/kube/resource.ts';
+import { podFactsOf } from '../../observed/pod-facts.ts';
+import { appOf, celeryPoolsOn, currentPodsOf, poolAppsOn } from '../../observed/pool-apps.ts';
+import type { ControllerDeps } from '../controller-deps.ts';
+import type { CanvasPorts } from './canvas-ports.ts';
+import { judgeOversized, readCanvas, revokedCanvas, type CanvasReading, type WantedWorkflow } from './read-canvas.ts';
+import { patienceMs } from './task-options.ts';
+
+interface Place {
+  readonly queue: TaskQueue;
+  readonly deps: ControllerDeps;
+  readonly ports: CanvasPorts;
+}
+
+/**
+ * Reads a canvas with the routes of its tasks. Resolves to undefined if it has to wait until a worker has answered, or
+ * until a pool has started one.
+ */
+export async function readInformed(
+  { text, oversizedId, isRevoked }: WaitingMessage,
+  place: Place,
+): Promise<CanvasReading | undefined> {
+  const { queue, deps, ports } = place;
+  if (oversizedId !== undefined) return judgeOversized(oversizedId);
+  if (isRevoked === true) {
+    const reading = readCanvas(text, { queue, declared: {}, deps });
+    return reading.is === 'Workflow' ? revokedCanvas(reading.id) : reading;
+  }
+  const informed = await ports.taskOptions.readWith(
+    (maxAgeMs) => declaredTasks(maxAgeMs, place),
+    (answer) => readWithAnswer(text, answer, place),
+  );
+  if (informed === undefined) return undefined;
+  const { reading, undeclared, answer } = informed.reading;
+  if (reading.is !== 'Workflow' || undeclared.length === 0) return reading;
+  const failures = askPools(answer.unanswered?.apps ?? [], place);
+  if (failures === undefined) return undefined;
+  return withWarning(reading, { undeclared, failures, silent: informed.silent });
+}
+
+interface Gaps {
+  readonly undeclared: readonly string[];
+  /** Why pools could not be asked. */
+  readonly failures: readonly string[];
+  readonly silent: number;
+}
+
+function withWarning(reading: WantedWorkflow, { undeclared, failures, silent }: Gaps): WantedWorkflow {
+  const workers = `${silent} Celery ${silent === 1 ? 'worker has' : 'workers have'} not answered for ${patienceMs / 1_000} s`;
+  const causes = [...(silent === 0 ? [] : [workers]), ...failures];
+  if (causes.length === 0) return reading;
+  const note = `${causes.join(', and ')}, so the queue and priority that @app.task(…) or task_routes give to ${undeclared.join(', ')} may be missing`;
+  return { ...reading, notes: [...reading.notes, note] };
+}
+
+/** While the app of a pool has not answered, an earlier answer may be that of an earlier image. */
+function readWithAnswer(text: string, answer: DeclaredAnswer, { queue, deps }: Place) {
+  const { options, unanswered } = answer;
+  const reading = readCanvas(text, { queue, declared: options, deps });
+  const isDeclared = (task: string): boolean => unanswered?.certain.has(task) ?? Object.hasOwn(options, task);
+  const undeclared = reading.is === 'Workflow' ? reading.tasks.filter((task) => !isDeclared(task)) : [];
+  return { reading, undeclared, answer };
+}
+
+/** Has a pod of one of these apps started. Undefined while canvases wait for it; otherwise why no app can be asked. */
+function askPools(apps: readonly string[], { queue, deps, ports }: Place): readonly string[] | undefined {
+  const { reflectors, stuckPools, askedPools, events } = deps;
+  const silent = celeryPoolsOn(ports.connection.ref, reflectors)
+    .filter((pool) => apps.includes(appOf(pool)))
+    .map((pool) => ({
+      pool,
+      app: appOf(pool),
+      hasReadyPod: currentPodsOf(pool, reflectors).some((pod) => podFactsOf(pod).isReady),
+      stuck: stuckPools.get(keyOf(pool)),
+    }));
+  const inquiry = ports.inquiries.next(silent, deps.nowMs());
+  if ('failures' in inquiry) return inquiry.failures;
+  askedPools?.ask(keyOf(inquiry.waitsFor));
+  if (inquiry.isNew)
+    events.recordEvent({
+      resource: resources.taskQueues,
+      regarding: queue,
+      type: 'Normal',
+      action: 'Ask',
+      reason: 'AskingApp',
+      message: `canvases wait until a pod of WorkerPool ${inquiry.waitsFor.metadata.name} says where its app sends each task`,
+    });
+  return undefined;
+}
+
+/** Without the right to ask the workers, the calls themselves have to say all. */
+async function declaredTasks(maxAgeMs: number, { ports, deps }: Place): Promise<DeclaredAnswer> {
+  const { ref } = ports.connection;
+  try {
+    return await ports.canvases.declaredTasks(maxAgeMs, poolAppsOn(ref, deps.reflectors));
+  } catch (error) {
+    if (!(error instanceof BrokerUnavailable && error.isForbidden)) throw error;
+    deps.log.warn({ ...ref, err: error }, 'Celery workers cannot be asked for the options of their tasks');
+    return { options: {}, silent: 0 };
+  }
+}

@@ -1,0 +1,48 @@
+import { createHash } from 'node:crypto';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { PoolApps } from '#io/brokers/declared-tasks.ts';
+import { keyOf } from '#io/kube/object.ts';
+import type { ConnectionRef } from '../connections/connection-state.ts';
+import { imageOf, isTurning, queuesServed, type CrewDeps } from './crews.ts';
+import type { Pod } from './observed-objects.ts';
+import { isLivePod } from './pod-facts.ts';
+
+type Observed = CrewDeps['reflectors'];
+
+/** The pools that run a Celery app on a connection. */
+export function celeryPoolsOn(ref: ConnectionRef, reflectors: Observed): readonly WorkerPool[] {
+  return reflectors.workerPools
+    .group(ref.namespace)
+    .filter(({ spec, metadata }) => spec.runtime === 'Celery' && metadata.deletionTimestamp === undefined)
+    .filter((pool) => queuesServed(pool, ref, reflectors).length > 0);
+}
+
+/** Names the app that a pool runs. Pools with the same app have the same tasks and routes. */
+export function appOf({ spec: { image, celery, env, envFrom } }: WorkerPool): string {
+  const text = JSON.stringify([image, celery?.app, env, envFrom]);
+  return createHash('sha256').update(text).digest('hex').slice(0, 16);
+}
+
+export function poolAppsOn(ref: ConnectionRef, reflectors: Observed): PoolApps {
+  return {
+    scope: `${ref.namespace}/${ref.name}`,
+    wanted: [...new Set(celeryPoolsOn(ref, reflectors).map(appOf))].sort(),
+    ofWorkers: () =>
+      new Map(
+        celeryPoolsOn(ref, reflectors).flatMap((pool) =>
+          currentPodsOf(pool, reflectors).map(({ metadata }) => [`celery@${metadata.name}`, appOf(pool)] as const),
+        ),
+      ),
+  };
+}
+
+/**
+ * The pods that run the pool's present app. During a rollout the image decides. It cannot decide alone, because admission
+ * may rewrite the image of a pod.
+ */
+export function currentPodsOf(pool: WorkerPool, { pods, deployments }: Observed): readonly Pod[] {
+  const deployment = deployments.get(keyOf(pool));
+  const { replicas = 0, updatedReplicas = 0 } = deployment?.status ?? {};
+  const isRolledOut = !isTurning(pool, deployment) && updatedReplicas >= replicas;
+  return pods.group(keyOf(pool)).filter((pod) => isLivePod(pod) && (isRolledOut || imageOf(pod) === pool.spec.image));
+}

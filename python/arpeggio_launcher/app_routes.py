@@ -1,0 +1,168 @@
+"""Asks the application's own router where its clients send each task. Nothing is sent."""
+
+from __future__ import annotations
+
+import json
+import re
+import time
+from typing import Any, Iterator, Mapping
+
+from celery import Celery, Task
+from kombu import Queue
+from kombu.common import Broadcast
+
+from .shared_with_operator import ROUTE_ATTRIBUTE
+
+# A router may ask a server for each task. The worker does not start before it has answered.
+MOST_SECONDS = 10
+
+
+class AppRoutes:
+    def __init__(self, app: Celery) -> None:
+        self._app = app
+        # A table of our own, because the router adds each queue that it meets, and a worker could then take from it.
+        self.queues: Mapping[str, Queue] = app.amqp.Queues(app.conf.task_queues)
+        self._router = app.amqp.Router(self.queues)
+        self._listed = list(self.queues) if app.conf.task_queues else []
+        self.default_queue: str = app.conf.task_default_queue
+        # By the name of the task: the fields of `ToldRoute` in `core/from-celery/declared-options.ts`.
+        self.tasks: dict[str, dict[str, Any]] = {}
+        deadline = time.monotonic() + MOST_SECONDS
+        for name, task in sorted(app.tasks.items()):
+            if not name.startswith('celery.'):
+                is_late = time.monotonic() > deadline
+                self.tasks[name] = {'doubt': 'the router is too slow to be asked'} if is_late else self._route(task)
+
+    def queue_names(self) -> set[str]:
+        """Every queue that the application lists or sends to, also for tasks that only other programs have."""
+        routed = [route['queue'] for route in self.tasks.values() if 'queue' in route]
+        scheduled = [_queue_in(_options_of(entry)) for entry in (self._app.conf.beat_schedule or {}).values()]
+        names = [*self._listed, *routed, *queues_in(self._app.conf.task_routes), *(n for ns in scheduled for n in ns)]
+        known = [(name, self.queue_named(name)) for name in names]
+        return {queue.name if queue else name for name, queue in known if not isinstance(queue, Broadcast)}
+
+    def queue_named(self, name: str) -> Queue | None:
+        """The queue as the application declares it. None if the application refuses this name."""
+        try:
+            return self.queues[name]
+        except KeyError:
+            return None
+
+    def show_to_inspect(self) -> None:
+        """`inspect registered` shows any attribute of the tasks on request. The operator asks for this one."""
+        for name, route in self.tasks.items():
+            setattr(self._app.tasks[name], ROUTE_ATTRIBUTE, json.dumps(route))
+
+    def _route(self, task: Task) -> dict[str, Any]:
+        args, kwargs = _NoArguments(), _NoKeywords()
+        own = {key: getattr(task, key, None) for key in ('queue', 'exchange', 'routing_key', 'priority')}
+        try:
+            options = self._router.route(dict(own), task.name, args, kwargs, task)
+            route = self._destination(options)
+            if route.get('queue') == self.default_queue and not own['queue']:
+                route['isDefault'] = not self._router.lookup_route(task.name, args, kwargs, dict(own), task)
+            if isinstance(options.get('priority'), int):
+                route['priority'] = options['priority']
+        except Exception as error:
+            route = {'doubt': f'the router raises {type(error).__name__}: {error}'[:200]}
+        if (args.is_read or kwargs.is_read) and not own['queue']:
+            route['doubt'] = 'the router reads the arguments of each call'
+        return route
+
+    def _destination(self, options: Mapping[str, Any]) -> dict[str, Any]:
+        """Follows `send_task_message` of Celery, and then the bindings of the exchange."""
+        queue, key = options.get('queue'), options.get('routing_key')
+        exchange = getattr(options.get('exchange'), 'name', options.get('exchange'))
+        if queue is None and exchange is None:
+            queue = self.queues[self.default_queue]
+        if isinstance(queue, Broadcast):
+            return {'doubt': f'it is broadcast to all workers through {queue.exchange.name}'}
+        kind = options.get('exchange_type') or getattr(getattr(queue, 'exchange', None), 'type', 'direct')
+        if queue is not None and kind == 'direct' and not (exchange and key):
+            return {'queue': queue.name}
+        if queue is not None and exchange is None:
+            exchange, key = queue.exchange.name, key or queue.routing_key
+        if not exchange and key:
+            return {'queue': key}
+        found = [each.name for each in self.queues.values() if _is_bound(each, exchange, key or '')]
+        if len(found) == 1:
+            return {'queue': found[0]}
+        reached = ' and '.join(found) or 'no queue of the app'
+        return {'doubt': f'the exchange {exchange} sends the routing key {key} to {reached}'}
+
+
+def _is_bound(queue: Queue, exchange: str | None, key: str) -> bool:
+    for binding in queue.bindings or [queue]:
+        if binding.exchange is not None and binding.exchange.name == exchange:
+            kind, pattern = binding.exchange.type, binding.routing_key or ''
+            if kind == 'fanout' or (_matches_topic(pattern, key) if kind == 'topic' else pattern == key):
+                return True
+    return False
+
+
+def _matches_topic(pattern: str, key: str) -> bool:
+    """In a binding, `*` stands for one word and `#` for any number of words."""
+    wildcards = {'*': r'\.[^.]*', '#': r'(\.[^.]*)*'}
+    shape = ''.join(wildcards.get(word, re.escape('.' + word)) for word in pattern.split('.'))
+    return re.fullmatch(shape, '.' + key) is not None
+
+
+class _NoArguments(tuple):  # type: ignore[type-arg]
+    """Empty arguments that notice when a router looks at them. Its answer then holds for some calls only."""
+
+    is_read = False
+
+    def __len__(self) -> int:
+        self.is_read = True
+        return 0
+
+    def __iter__(self) -> Iterator[Any]:
+        self.is_read = True
+        return iter(())
+
+    def __getitem__(self, at: Any) -> Any:
+        self.is_read = True
+        return super().__getitem__(at)
+
+    def __contains__(self, _value: object) -> bool:
+        self.is_read = True
+        return False
+
+
+class _NoKeywords(Mapping[str, Any]):
+    """The same for keyword arguments."""
+
+    is_read = False
+
+    def __bool__(self) -> bool:
+        return True  # Celery would put a plain dictionary in its place.
+
+    def __len__(self) -> int:
+        self.is_read = True
+        return 0
+
+    def __iter__(self) -> Iterator[str]:
+        self.is_read = True
+        return iter(())
+
+    def __getitem__(self, key: str) -> Any:
+        self.is_read = True
+        raise KeyError(key)
+
+
+def _options_of(entry: object) -> object:
+    return entry.get('options') if isinstance(entry, dict) else getattr(entry, 'options', None)
+
+
+def queues_in(routes: object) -> list[str]:
+    """The queues that task_routes names. It is a dictionary, a list of pairs, or a list of both and of functions."""
+    routers = routes if isinstance(routes, (list, tuple)) else [routes]
+    tables = [list(each.items()) if isinstance(each, Mapping) else each for each in routers]
+    lines = [line for table in tables if isinstance(table, (list, tuple)) for line in table]
+    return [name for line in lines if isinstance(line, (list, tuple)) for name in _queue_in(line[-1])]
+
+
+def _queue_in(route: object) -> list[str]:
+    queue = route.get('queue') if isinstance(route, dict) else route
+    name = getattr(queue, 'name', queue)
+    return [name] if isinstance(name, str) and not isinstance(queue, Broadcast) else []

@@ -1,0 +1,102 @@
+import json
+import re
+
+import pytest
+from celery import Celery
+from kombu import Exchange, Queue, binding
+from kombu.common import Broadcast
+
+from arpeggio_launcher.app_routes import AppRoutes
+
+JOBS = Exchange('jobs', type='topic')
+PLAIN = Exchange('plain')
+QUEUES = [
+    Queue('celery', JOBS, 'jobs.default'),
+    Queue('images', JOBS, 'jobs.image.#'),
+    Queue('mail', [binding(PLAIN, 'letter'), binding(PLAIN, 'card')]),
+]
+
+
+def work():
+    pass
+
+
+def app_with(decorator=None, namespace=None, **settings):
+    app = Celery(set_as_current=False, broker='memory://')
+    app.config_from_object(settings, namespace=namespace)
+    app.task(name='shop.work', shared=False, **decorator or {})(work)
+    return app
+
+
+def by_name(name, *_args, **_kwargs):
+    return {'queue': 'heavy'} if name == 'shop.work' else None
+
+
+class OldRouter:
+    def route_for_task(self, *_):
+        return {'queue': 'heavy'}
+
+
+def queues_that_get_a_call(app):
+    names = ['celery', 'heavy', 'images', 'mail', 'site']
+    with app.connection() as connection:
+        channel = connection.default_channel
+        channel.state.clear()
+        for queue in app.amqp.queues.values():
+            queue(channel).declare()
+        app.tasks['shop.work'].delay()
+        return [name for name in names if channel.queue_purge(name)]
+
+
+@pytest.mark.parametrize(
+    ('settings', 'queue'),
+    [
+        ({}, 'celery'),
+        ({'decorator': {'queue': 'heavy'}, 'task_routes': {'shop.*': 'mail'}}, 'heavy'),
+        ({'task_routes': ([(re.compile(r'shop\.(work|rest)'), {'queue': 'heavy'})],)}, 'heavy'),
+        ({'task_routes': [by_name, {'shop.work': 'mail'}]}, 'heavy'),
+        ({'task_routes': [f'{__name__}.OldRouter']}, 'heavy'),
+        ({'namespace': 'CELERY', 'CELERY_TASK_ROUTES': {'shop.*': {'queue': 'heavy'}}}, 'heavy'),
+        ({'namespace': 'CELERY', 'CELERY_TASK_DEFAULT_QUEUE': 'site'}, 'site'),
+        ({'CELERY_ROUTES': {'shop.work': {'queue': 'heavy'}}}, 'heavy'),
+        ({'task_routes': {'shop.work': {'routing_key': 'heavy'}}}, 'celery'),
+        ({'task_queues': QUEUES, 'task_routes': {'shop.work': {'routing_key': 'jobs.image.small'}}}, 'images'),
+        ({'task_queues': QUEUES, 'decorator': {'exchange': 'plain', 'routing_key': 'card'}}, 'mail'),
+    ],
+)
+def test_the_queue_is_the_one_that_gets_a_call(settings, queue):
+    app = app_with(**settings)
+    route = AppRoutes(app).tasks['shop.work']
+    assert (route.get('queue'), route.get('doubt')) == (queue, None)
+    assert queues_that_get_a_call(app) == [queue]
+
+
+@pytest.mark.parametrize(
+    ('settings', 'says'),
+    [
+        ({'task_routes': [lambda _name, args, *_, **__: 'heavy' if args[0] > 9 else None]}, 'reads the arguments'),
+        ({'task_routes': [lambda _name, _args, kwargs, *_, **__: kwargs.get('to')]}, 'reads the arguments'),
+        ({'task_routes': ['no.such.router']}, 'raises ModuleNotFoundError'),
+        ({'task_queues': QUEUES, 'decorator': {'routing_key': 'jobs.video'}}, 'jobs.video to no queue'),
+        ({'task_queues': [*QUEUES, Broadcast('all')], 'decorator': {'queue': 'all'}}, 'is broadcast'),
+    ],
+)
+def test_a_route_that_no_single_queue_describes_is_in_doubt(settings, says):
+    assert says in AppRoutes(app_with(**settings)).tasks['shop.work']['doubt']
+
+
+def test_every_queue_is_named_and_the_app_keeps_its_own_table():
+    app = app_with(
+        {'queue': 'heavy'},
+        task_queues=[Queue('listed'), Broadcast('all')],
+        task_routes={'elsewhere.*': 'foreign'},
+        beat_schedule={'nightly': {'task': 'shop.work', 'schedule': 60, 'options': {'queue': 'night'}}},
+    )
+    assert AppRoutes(app).queue_names() == {'heavy', 'listed', 'foreign', 'night'}
+    assert 'heavy' not in app.amqp.queues
+
+
+def test_inspect_can_read_the_route_with_its_priority():
+    app = app_with(task_routes={'shop.work': {'queue': 'celery', 'priority': 3}})
+    AppRoutes(app).show_to_inspect()
+    assert json.loads(app.tasks['shop.work'].arpeggio_route) == {'queue': 'celery', 'isDefault': False, 'priority': 3}

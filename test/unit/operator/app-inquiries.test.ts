@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { AppInquiries, startWithinMs, type SilentPool } from '#operator/controllers/canvas/app-inquiries.ts';
+import { patienceMs } from '#operator/controllers/canvas/task-options.ts';
+
+function silent(name: string, spec: object = {}, facts: Partial<SilentPool> = {}): SilentPool {
+  const pool = { metadata: { name, uid: name }, spec } as WorkerPool;
+  return { pool, app: 'shop', hasReadyPod: false, stuck: undefined, ...facts };
+}
+
+const cpu = silent('cpu');
+const gpu = silent('gpu', { accelerator: { count: 1 } });
+
+test('a pool without GPUs is asked first, the next one after a time, and then canvases go on', () => {
+  const inquiries = new AppInquiries();
+  expect(inquiries.next([gpu, cpu], 0)).toEqual({ waitsFor: cpu.pool, isNew: true });
+  expect(inquiries.next([gpu, cpu], startWithinMs - 1)).toEqual({ waitsFor: cpu.pool, isNew: false });
+  expect(inquiries.next([gpu, cpu], startWithinMs)).toEqual({ waitsFor: gpu.pool, isNew: true });
+  expect(inquiries.next([gpu, cpu], 2 * startWithinMs)).toEqual({
+    failures: [
+      expect.stringContaining('cpu has had no ready pod'),
+      expect.stringContaining('gpu has had no ready pod'),
+    ],
+  });
+});
+
+test('a ready pod that does not answer holds canvases back once', () => {
+  const inquiries = new AppInquiries();
+  const ready = silent('cpu', {}, { hasReadyPod: true });
+  expect(inquiries.next([ready], 0)).toHaveProperty('waitsFor');
+  expect(inquiries.next([ready], patienceMs)).toEqual({ failures: [expect.stringContaining('has not answered')] });
+  expect(inquiries.next([cpu], patienceMs + 1)).toHaveProperty('failures');
+});
+
+test.each([
+  { pool: silent('cpu', { paused: true }), says: 'WorkerPool cpu may have no pod' },
+  {
+    pool: silent('cpu', {}, { stuck: { condition: 'Ready', reason: 'AppNotImportable', message: '', running: 0 } }),
+    says: 'WorkerPool cpu cannot run a pod (AppNotImportable)',
+  },
+])('no canvas waits where $says', ({ pool, says }) => {
+  expect(new AppInquiries().next([pool], 0)).toEqual({ failures: [says] });
+});
