@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import { setTraps } from './kernel/traps.ts';
+import { checkPropertiesAfresh } from '../test-run/fresh-properties.ts';
 import { plantedBugs } from './planted-bugs.ts';
 import { runSeeds } from './many-seeds.ts';
 import { withInterruptions } from './pools/interruptions.ts';
@@ -12,6 +13,7 @@ const usage = `usage: npm run simulate -- [options]
   --seeds N     how many seeds (default 10000)
   --from S      the first of them (default 1)
   --threads T   threads (default 2)
+  --properties  no worlds, but the properties of fast-check with a new seed; a run without options does both
   --seed S      this seed alone; with --trace a timeline of all that happens in it
   --only F,…    with --seed: only these faults, as a shrunk script names them
   --pools       every world has a pool that the operator scales; else a share of them has
@@ -30,8 +32,14 @@ const planted = {
 };
 
 if (values.help) console.log(usage);
+else if (values.properties) await checkProperties();
 else if (values.seed !== undefined) await showSeed(whole('seed', values.seed), values.trace, values.only);
 else await runMany(whole('seeds', values.seeds), whole('from', values.from), whole('threads', values.threads));
+if (process.argv.length === 2) await checkProperties();
+
+async function checkProperties(): Promise<void> {
+  if (!(await checkPropertiesAfresh())) process.exitCode = 1;
+}
 
 function readOptions() {
   try {
@@ -46,6 +54,7 @@ function readOptions() {
         forgets: { type: 'boolean', default: false },
         pools: { type: 'boolean', default: false },
         interrupted: { type: 'boolean', default: false },
+        properties: { type: 'boolean', default: false },
         trace: { type: 'boolean', default: false },
         help: { type: 'boolean', default: false },
       },
