@@ -21,15 +21,37 @@ function isInstalled() {
   );
 }
 
+/**
+ * npm hands its settings to the scripts that it runs, and `npm ci` would obey them: `-g` of the user's own command, say, or
+ * NODE_ENV=production. These options decide what is installed and where. Settings for the registry still apply.
+ */
+const wholeAndHere = [
+  '--global=false',
+  '--location=project',
+  '--include=dev',
+  '--include=optional',
+  '--install-strategy=hoisted',
+  '--bin-links',
+  '--package-lock',
+  '--package-lock-only=false',
+  '--dry-run=false',
+  // No dependency needs its scripts, and our own `prepare` may be what has called this file.
+  '--ignore-scripts',
+];
+
 function installDependencies() {
   if (isInstalled()) return;
   console.error('arpeggio: installing dependencies (npm ci); the first time takes about a minute');
   const started = Date.now();
   for (const [attempt, pauseMs] of [5_000, 20_000, undefined].entries()) {
-    const { status, signal } = spawnSync('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], {
-      cwd: root,
-      stdio: ['ignore', 2, 2],
-    });
+    const { status, signal } = spawnSync(
+      'npm',
+      ['ci', ...wholeAndHere, '--no-audit', '--no-fund', '--loglevel=error'],
+      {
+        cwd: root,
+        stdio: ['ignore', 2, 2],
+      },
+    );
     if (status === 0) break;
     if (pauseMs === undefined || signal !== null) {
       console.error('arpeggio: npm ci failed; see its message above. Nothing was started.');

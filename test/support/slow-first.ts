@@ -5,7 +5,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const slow = new Set(
   [
     ...['celery-differential', 'celery-endurance', 'celery-sentinel', 'operator-memory', 'package'],
-    ...['rabbitmq-conditions', 'rabbitmq-restart', 'single-file', 'kubectl-kubeconfig'],
+    ...['rabbitmq-conditions', 'rabbitmq-restart', 'install-programs', 'install-images', 'kubectl-kubeconfig'],
     ...['data-api-certificates', 'rabbitmq-old-celery', 'released-features', 'released-chart'],
   ].map((name) => `${name}.test.ts`),
 );

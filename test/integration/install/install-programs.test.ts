@@ -1,0 +1,73 @@
+import { mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { tryCommand } from '../../../tools/cluster/command.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { documentedInstalls, ways } from './documented-installs.ts';
+import { commitAll, copySources, typed, version } from './users-shell.ts';
+
+/** The manual's commands for npm and pip, as they are written. Only the path of the clone is filled in. */
+
+const top = mkdtempSync(join(tmpdir(), 'arpeggio-install-'));
+const clone = join(top, 'clone');
+const scratch = (): string => mkdtempSync(join(top, 'scratch-'));
+const withClone = (command: string): string => command.replaceAll(/\/path\/to\/(a|this)\/clone/g, clone);
+/** Each installs all that development needs. */
+const patience = { timeout: 900_000 };
+
+beforeAll(async () => {
+  copySources(clone);
+  await commitAll(clone);
+  symlinkSync(join(REPOSITORY, 'node_modules'), join(clone, 'node_modules'));
+});
+afterAll(() => rmSync(top, { recursive: true }));
+
+/** Both programs are installed: one runs a workflow, and the other starts. */
+async function expectPrograms(prefix: string, cwd: string): Promise<void> {
+  const shell = { cwd };
+  const example = join(clone, 'examples/sum-of-squares');
+  expect(await typed(`${prefix}arpeggio run ${example}/workflow.yaml --tasks ${example}`, shell)).toBe('385\n');
+  expect(await typed(`${prefix}kubectl-arpeggio --version`, shell)).toBe(`${version}\n`);
+}
+
+test.each(documentedInstalls(ways.package))('$page: $command', async ({ command }) => {
+  await typed(command, { cwd: clone });
+  expect(readdirSync(join(clone, 'dist'))).toContain(`arpeggio-${version}.tgz`);
+});
+
+// One of these installs the archive that the test above has made.
+test.each(documentedInstalls(ways.npm))('$page: $command', patience, async ({ command }) => {
+  const project = scratch();
+  writeFileSync(join(project, 'package.json'), '{}');
+  await typed(withClone(command), { cwd: project });
+  expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['arpeggio']);
+  await expectPrograms('npx --no -- ', project);
+});
+
+test.each(documentedInstalls(ways.npmGlobal))('$page: $command', patience, async ({ command }) => {
+  const prefix = scratch();
+  await typed(withClone(command), { cwd: scratch(), env: { npm_config_prefix: prefix } });
+  await expectPrograms(`${prefix}/bin/`, scratch());
+});
+
+test.each(documentedInstalls(ways.singleFile))('$page: $command', patience, async ({ command }) => {
+  await typed(command, { cwd: clone });
+  const file = join(clone, 'dist/kubectl-arpeggio');
+  // It runs where no Node is.
+  const env = { PATH: '/nowhere', KUBECONFIG: join(top, 'none'), KUBERNETES_SERVICE_HOST: '', KUBERNETES_MASTER: '' };
+  expect(await tryCommand(file, ['--version'], { env })).toMatchObject({ code: 0, stdout: `${version}\n` });
+  // This loads the code of a command, and the client for Kubernetes.
+  const { code, stderr } = await tryCommand(file, ['get'], { env });
+  expect([code, stderr]).toEqual([2, expect.stringContaining('error: no cluster is configured') as string]);
+});
+
+test.each(documentedInstalls(ways.pip))('$page: $command', patience, async ({ command }) => {
+  const cwd = scratch();
+  await typed('python3 -m venv venv', { cwd });
+  const shell = { cwd, bin: join(cwd, 'venv/bin'), env: { PIP_COMPILE: 'false' } };
+  await typed(command, shell);
+  // pip only warns of an extra that does not exist, so each package and each extra is imported.
+  const modules = command.replace('pip install', '').match(/(?<![\w-])[a-z]\w+/g) ?? [];
+  expect(await typed(`python -c 'import ${modules.join(', ')}; print("imported")'`, shell)).toBe('imported\n');
+});
