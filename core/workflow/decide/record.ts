@@ -123,12 +123,14 @@ function ended(step: TaskStep, state: 'Failed' | 'Cancelled' | 'Lost' | 'Revoked
 
 /**
  * Once a carried errback was called, Celery stores a ChordError under its id (celery/app/builtins.py, 5.7.0). That
- * means that the errback succeeded.
+ * means that the errback succeeded. If an errback answers although its slot says that it was not sent, Redis lost the
+ * record of its message, and with it the flag `carried`.
  */
 function failedOrCarried(attempt: Attempt, failure: Failure, context: RecordContext): Outcome {
-  const wasCalled = attempt.slot.carried && readError(failure.exc).type === 'ChordError';
-  if (wasCalled) return { state: 'Succeeded' };
-  return retried(attempt, failure, context) ?? ended(attempt.step, 'Failed', failure);
+  const { step, slot } = attempt;
+  const carried = slot.carried || (step.role === 'LinkError' && !isInFlight(slot.state));
+  if (carried && readError(failure.exc).type === 'ChordError') return { state: 'Succeeded', carried };
+  return retried(attempt, failure, context) ?? ended(step, 'Failed', failure);
 }
 
 /** The next attempt, if the task may be tried again. Lost attempts do not count as retries. */

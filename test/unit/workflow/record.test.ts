@@ -45,6 +45,19 @@ function recorded(step: number, { slot = {}, attempt = 2, seen }: Row, payloadLi
   return recordOf(plan, state, { step, member: 0, attempt, ...seen }, { ...context, payloadLimits });
 }
 
+describe('a ChordError under the id of an errback', () => {
+  const withErrback = planOf(normalise({ task: 'a', linkError: [{ task: 'b' }] }));
+
+  test.each([
+    { why: 'is its success if Redis lost the record of its carrier', state: 'Waiting', want: 'Succeeded' },
+    { why: 'is its failure if it was sent without a carrier', state: 'Published', want: 'Failed' },
+  ] as const)('$why', ({ state, want }) => {
+    const slots = withSlots(new Uint8Array(0), [[1, { ...at, state }]]);
+    const seen = { step: 1, member: 0, attempt: at.attempt, seen: 'Failed', failure: chordError } as const;
+    expect(recordOf(withErrback, { ...initialState(0), slots }, seen, context)?.slot.state).toBe(want);
+  });
+});
+
 describe('what is seen of a task is recorded', () => {
   const success: Seen = { seen: 'Succeeded', result: json('1.0') };
   const failed: Seen = { seen: 'Failed', failure };
