@@ -165,7 +165,7 @@ export class RunEngine {
    */
   async end(driver: RunDriver): Promise<void> {
     if (!driver.run.outbox.isInDoubt) await this.#ports.store.end(driver.run.key);
-    this.#forget(driver);
+    this.forget(driver);
   }
 
   /**
@@ -199,7 +199,8 @@ export class RunEngine {
     this.#untaken?.delete(key.uid);
   }
 
-  #forget(driver: RunDriver): void {
+  /** Stops driving a run and leaves it in the store as it is. `begin` takes it up again. */
+  forget(driver: RunDriver): void {
     driver.close();
     this.#byRun48.delete(driver.run.key.run48);
     this.#byUid.delete(driver.run.key.uid);

@@ -134,7 +134,9 @@ function merged(plan: Plan, stored: StoredRun, remembered: StoredRun): StoredRun
 function mergedHead(stored: RunHead, remembered: RunHead): RunHead {
   const { round, roundsAt, cancelled } = remembered.round >= stored.round ? remembered : stored;
   const rev = Math.max(remembered.rev, stored.rev);
-  return { ...stored, rev, round, roundsAt, cancelled, retried: Math.max(remembered.retried, stored.retried) };
+  const retried = Math.max(remembered.retried, stored.retried);
+  // An operator that had not seen the status yet may have created the stored run anew. Times count from the first beginning.
+  return { ...stored, rev, round, roundsAt, cancelled, retried, begunAtMs: remembered.begunAtMs };
 }
 
 /**

@@ -50,6 +50,17 @@ export class BegunRuns {
     return undefined;
   }
 
+  /**
+   * Forgets a run that was taken up from an outdated status, if the current one knows more. Redis may have lost data, and
+   * the run must then be recovered from the newer checkpoint. Such a driver is never released, because its first write of
+   * the status conflicts.
+   */
+  forgetIfOutdated({ metadata, status }: Workflow): void {
+    const found = this.driverOf(metadata.uid);
+    if (found === undefined || found.driver.isReleased) return;
+    if ((status?.rev ?? 0) > found.driver.run.remembered.head.rev) found.engine.forget(found.driver);
+  }
+
   /** Stops driving the run of a Workflow that has ended. */
   async end(uid: string): Promise<void> {
     const found = this.driverOf(uid);

@@ -54,8 +54,9 @@ export class WorkflowController implements Controller {
     const workflow = this.#wanted(key);
     await this.#begun.dropPredecessor(key, workflow);
     if (workflow === undefined || workflow.metadata.deletionTimestamp !== undefined) return undefined;
-    const driver = this.#begun.driverOf(workflow.metadata.uid)?.driver;
     if (!isLive(workflow)) return this.#close(workflow);
+    this.#begun.forgetIfOutdated(workflow);
+    const driver = this.#begun.driverOf(workflow.metadata.uid)?.driver;
     const isShown = driver !== undefined && workflow.status?.home !== undefined;
     return isShown ? this.#show(key, workflow, driver) : this.#begin(key, workflow);
   }

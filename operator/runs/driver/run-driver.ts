@@ -91,6 +91,11 @@ export class RunDriver {
     return this.stopped !== undefined || !this.#released || this.#error !== undefined;
   }
 
+  /** Whether `release` was called. Until then the driver has changed nothing of its run. */
+  get isReleased(): boolean {
+    return this.#released;
+  }
+
   /** Stops at once, for good: another operator may go on with the run. */
   stop(stopped: Stopped): void {
     this.stopped = stopped;

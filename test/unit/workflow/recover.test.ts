@@ -211,6 +211,14 @@ describe('a run of which Redis has nothing, under a new operator', () => {
     expect(fromStatus(run, run.stored())).toMatchObject({ sentAgain: 2, runAgain: 1 });
   });
 
+  test('keeps the beginning that status knows, if the run was created anew since', () => {
+    const run = new TestRun(apart);
+    const first = run.stored();
+    const anew = { ...first, head: { ...first.head, rev: 0, begunAtMs: first.head.begunAtMs + 5_000 } };
+    run.end(0);
+    expect(fromStatus(run, run.stored(), anew)?.run.head.begunAtMs).toBe(first.head.begunAtMs);
+  });
+
   test('takes an older snapshot for the values, and status for what ended after it', () => {
     const run = new TestRun({
       chain: [task('a'), task('b'), task('c', { immutable: true }), task('d', { immutable: true })],
