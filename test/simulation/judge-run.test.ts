@@ -6,6 +6,7 @@ import { encodeSlot } from '#core/workflow/state/slots.ts';
 import { ResultLost } from '#core/workflow/state/value-errors.ts';
 import type { Task } from '../../tools/simulation/canvas/canvas.ts';
 import type { EndedRun } from '../../tools/simulation/oracle/ended-run.ts';
+import { Findings } from '../../tools/simulation/oracle/findings.ts';
 import { judgeRun } from '../../tools/simulation/oracle/judge-run.ts';
 import { WorkflowCase } from '../../tools/simulation/oracle/workflow-case.ts';
 
@@ -20,7 +21,7 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
   workflow.key = 'team/w0';
   const place = { step: 0, member: 0, round: 0, attempt: 0 };
   workflow.executions.push({ ...place, task: 't1', args: [], kwargs: '{}', succeeded: true, text: '1' });
-  workflow.sent.push({ ...place, queue: 'default', change: 1, losses: 0, atMs: 0, isCalm: false });
+  workflow.sent.push({ ...place, queue: 'default', change: 1, losses: 0, atMs: 0, isHindered: true });
   const head = {
     uid: '',
     rev: 1,
@@ -37,11 +38,13 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
   const stored = { head, slots, kept: texts, maps: new Map(), ledger: new Map(), outbox: [] };
   const calm = {
     mayLose: false,
-    mayRepeat: false,
+    mayResend: false,
     latencyMs: 1,
     slowCallsAtMs: [],
-    isPrompt: false,
-    firstFullAtMs: Infinity,
+    mayCrash: false,
+    queuesKnownAtMs: -Infinity,
+    cases: [workflow],
+    findings: new Findings(),
   };
   return { workflow, run: { uid: '', run48: '' }, stored, losses, ...calm };
 }

@@ -1,17 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { firstFreshSeed } from '../../tools/simulation/fresh-seeds.ts';
 import { runSeeds } from '../../tools/simulation/many-seeds.ts';
 import { neverMet, rarelyMet } from '../../tools/simulation/oracle/coverage.ts';
+import { fixedSeeds } from '../../tools/simulation/seeds.ts';
+import { strictnessText, tooSeldomChecked } from '../../tools/simulation/strictness.ts';
+import { toldAllowances } from '../support/guarantees-page.ts';
 
-/** `npm run simulate` runs more of them, and says what was never met. */
-const count = Number(process.env['SIMULATION_SEEDS'] ?? 5_000);
-const from = Number(process.env['SIMULATION_FROM'] ?? firstFreshSeed());
+const { count } = fixedSeeds;
+
+/** Worlds shift when the operator changes the order of its calls, so a count may be off by half and by a few worlds. */
+function isNear(worlds: number, recorded: number): boolean {
+  return worlds <= 1.5 * recorded + 8 && worlds >= recorded / 1.5 - 8;
+}
 
 describe('the engine, in simulated worlds', () => {
   test(
-    `keeps every promise in ${count} of them that are new to it (from seed ${from}), and what is to be tried occurs`,
+    `keeps every promise in ${count} fixed ones, before judges as strict as recorded, and what is to be tried occurs`,
     async () => {
-      const { seeds, failures, faults, coverage } = await runSeeds({ from, count });
+      const tally = await runSeeds(fixedSeeds);
+      const { seeds, failures, faults, coverage, excused } = tally;
+      console.log(strictnessText(tally));
       const commands = failures.map(
         ({ seed, violation }) => `npm run simulate -- --seed ${seed} --trace: ${violation}`,
       );
@@ -21,6 +28,11 @@ describe('the engine, in simulated worlds', () => {
       const struck = Object.values(faults).reduce((sum, times) => sum + times, 0);
       expect(struck).toBeGreaterThan(count);
       expect(neverMet(faults, coverage).filter((each) => !rarelyMet.has(each))).toEqual([]);
+      expect(tooSeldomChecked(tally), 'promises below their share in tools/simulation/oracle/promises.ts').toEqual([]);
+      const drifted = toldAllowances()
+        .filter(({ name, worlds }) => !isNear(excused[name] ?? 0, worlds))
+        .map(({ name, worlds }) => `${name}: ${excused[name] ?? 0} worlds, recorded ${worlds}`);
+      expect(drifted, 'allowances whose count is not that of docs/guarantees.md').toEqual([]);
     },
     90 * 60_000,
   );

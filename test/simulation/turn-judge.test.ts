@@ -1,20 +1,21 @@
 import { expect, test } from 'vitest';
 import { Coverage } from '../../tools/simulation/oracle/coverage.ts';
+import { Findings } from '../../tools/simulation/oracle/findings.ts';
 import { TurnJudge, type TurnTaken } from '../../tools/simulation/oracle/turn-judge.ts';
 
 /** A change of a run of which more is held back. It has only what the judge reads. */
 function turn(uid: string, nowMs: number, request: object): TurnTaken {
   return {
-    workflow: { uid, key: uid, canvas: {} },
+    workflow: { uid, key: uid, canvas: {}, resumedAtMs: -Infinity },
     request: { publishes: [], records: [], ...request },
     after: { ledger: new Map([['q', 1]]), head: { cancelled: '' } },
-    ...{ nowMs, latencyMs: 1 },
+    ...{ nowMs, latencyMs: 1, isCalm: true },
   } as unknown as TurnTaken;
 }
 
 /** One run sends a hundred tasks, each of which fails in this way after this time, while the other sends none. */
 function sendHundred(failure: string, afterMs: number): void {
-  const judge = new TurnJudge('q', new Coverage());
+  const judge = new TurnJudge('q', { coverage: new Coverage(), findings: new Findings() });
   judge.took(turn('waiting', 0, {}));
   for (let at = 0; at < 100; at += 1) {
     judge.took(

@@ -49,7 +49,7 @@ export class Disasters {
     const atMs = Math.exp(Math.log(5) + share * Math.log(swarm.faultsEndMs / 5));
     timeline.at(atMs, this.#actor, key, () => {
       if (faults.isQuiet) return;
-      faults.struck.push({ key, atMs: timeline.nowMs });
+      faults.note(key);
       this.#strike(kind, key);
     });
   }
@@ -114,13 +114,13 @@ export class Disasters {
   }
 
   #redisAway(ms: number, remains: Remains, key: string): void {
-    const { faults, oracle, fleet } = this.#world;
+    const { faults, oracle, fleet, home, broker } = this.#world;
     const redis = this.#redisOf(key);
     this.#away(redis, ms, () => {
-      redis.start(remains, faults.size(`${key}/lag`, 10, 3_000));
-      if (remains === 'All') return;
-      oracle.lost();
-      fleet.remember();
+      const hasLost = redis.start(remains, faults.size(`${key}/lag`, 10, 3_000));
+      if (hasLost && redis === home) oracle.homeLostData();
+      if (hasLost && redis === broker) oracle.brokerLosses += 1;
+      if (remains !== 'All') fleet.remember();
     });
   }
 
@@ -140,7 +140,7 @@ export class Disasters {
     const run = runs[faults.size(`${key}/run`, 0, Math.max(0, runs.length - 1))];
     if (run === undefined || !home.isUp) return;
     home.change((data) => lose(data.runs, run));
-    oracle.lost();
+    oracle.runLostData(run.uid);
   }
 
   #redisOf(key: string): FakeRedis {

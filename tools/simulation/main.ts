@@ -1,17 +1,20 @@
 import { parseArgs } from 'node:util';
+import { kindOf } from './kernel/faults.ts';
 import { setTraps } from './kernel/traps.ts';
 import { checkPropertiesAfresh } from '../test-run/fresh-properties.ts';
 import { plantedBugs } from './planted-bugs.ts';
 import { runSeeds } from './many-seeds.ts';
-import { withInterruptions } from './pools/interruptions.ts';
 import { busyPodsGone, neverMet, SEEDS_THAT_MEET_ALL } from './oracle/coverage.ts';
 import type { Tally } from './report.ts';
 import { runSeed } from './seed-run.ts';
+import { optionsOf } from './seed-share.ts';
+import { firstFreshSeed } from './seeds.ts';
 import { shrunkScript } from './shrink.ts';
+import { SEEDS_THAT_MEET_SHARES, strictnessText, tooSeldomChecked } from './strictness.ts';
 
 const usage = `usage: npm run simulate -- [options]
   --seeds N     how many seeds (default 10000)
-  --from S      the first of them (default 1)
+  --from S      the first of them (default: a new one each time, which is printed)
   --threads T   threads (default 2)
   --properties  no worlds, but the properties of fast-check with a new seed; a run without options does both
   --seed S      this seed alone; with --trace a timeline of all that happens in it
@@ -24,12 +27,13 @@ const usage = `usage: npm run simulate -- [options]
 const values = readOptions();
 const { bug, forgets, interrupted } = values;
 const pools = values.pools || interrupted;
-const planted = {
-  ...(bug === undefined ? {} : (plantedBugs[bug]?.options ?? failUsage(`no bug is ${bug}`))),
-  forgets,
-  ...(pools ? { pools } : {}),
-  ...(interrupted ? { swarm: withInterruptions } : {}),
-};
+if (bug !== undefined && plantedBugs[bug] === undefined) failUsage(`no bug is ${bug}`);
+const planted = optionsOf({ bug, forgets, pools, interrupted });
+const worldFlags = [
+  forgets ? ' --forgets' : '',
+  interrupted ? ' --interrupted' : pools ? ' --pools' : '',
+  bug === undefined ? '' : ` --bug ${bug}`,
+].join('');
 
 if (values.help) console.log(usage);
 else if (values.properties) await checkProperties();
@@ -46,7 +50,7 @@ function readOptions() {
     return parseArgs({
       options: {
         seeds: { type: 'string', default: '10000' },
-        from: { type: 'string', default: '1' },
+        from: { type: 'string', default: String(firstFreshSeed()) },
         threads: { type: 'string', default: '2' },
         seed: { type: 'string' },
         only: { type: 'string' },
@@ -69,6 +73,8 @@ function whole(option: string, text: string): number {
 }
 
 async function runMany(count: number, from: number, threads: number): Promise<void> {
+  const again = `the same worlds again: npm run simulate -- --from ${from} --seeds ${count}${worldFlags}`;
+  console.log(again);
   const begunMs = performance.now();
   let toldMs = begunMs;
   let shown = 0;
@@ -89,13 +95,22 @@ async function runMany(count: number, from: number, threads: number): Promise<vo
     },
   });
   showTally(tally);
+  console.log(`\n${strictnessText(tally)}`);
   await showFailures(tally.failures);
-  const { seeds, failures, faults, coverage } = tally;
-  console.log(`\n${seeds - failures.length} of ${seeds} seeds kept every promise; ${rateOf(seeds, begunMs)} seeds/s`);
+  const { seeds, failures } = tally;
   // Only worlds of all kinds can be expected to meet all: not those that are drawn with one thing in them.
-  const isWide = seeds >= SEEDS_THAT_MEET_ALL && !forgets && !pools && bug === undefined;
-  const isUntried = isWide && neverMet(faults, coverage).length > 0;
-  process.exitCode = failures.length === 0 && seeds === count && !isUntried ? 0 : 1;
+  const gaps = worldFlags === '' ? gapsOf(tally) : [];
+  console.log(['', ...gaps, again].join('\n'));
+  console.log(`${seeds - failures.length} of ${seeds} seeds kept every promise; ${rateOf(seeds, begunMs)} seeds/s`);
+  process.exitCode = failures.length === 0 && seeds === count && gaps.length === 0 ? 0 : 1;
+}
+
+/** What so many worlds should have tried or checked, and did not. */
+function gapsOf(tally: Tally): readonly string[] {
+  const { seeds, faults, coverage } = tally;
+  const untried = seeds >= SEEDS_THAT_MEET_ALL ? neverMet(faults, coverage) : [];
+  const unchecked = seeds >= SEEDS_THAT_MEET_SHARES ? tooSeldomChecked(tally) : [];
+  return [...untried.map((each) => `never met: ${each}`), ...unchecked.map((each) => `checked too seldom: ${each}`)];
 }
 
 /** Some of them whole, of others the seeds. */
@@ -131,8 +146,12 @@ async function showFailure(seed: number, violation: string): Promise<void> {
   console.log(`\nseed ${seed} breaks a promise\n  ${violation}`);
   console.log(`  with ${script.length === 0 ? 'no fault at all' : `${script.length} of its ${struck.length} faults:`}`);
   for (const key of script) console.log(`    ${key}`);
-  const world = `${forgets ? ' --forgets' : ''}${interrupted ? ' --interrupted' : pools ? ' --pools' : ''}${bug === undefined ? '' : ` --bug ${bug}`}`;
-  console.log(`  npm run simulate -- --seed ${seed}${world} --trace --only '${script.join(',')}'`);
+  console.log(`  npm run simulate -- --seed ${seed}${worldFlags} --trace --only '${script.join(',')}'`);
+  if (bug !== undefined) return;
+  const [needs = '.'] = script.map(kindOf);
+  const kind = worldFlags === '' ? '' : `, ${JSON.stringify({ forgets, pools, interrupted })}`;
+  console.log('  to keep this world in `npm test`, add this row to test/simulation/rare-worlds.test.ts:');
+  console.log(`    ['WHAT IT SHOWS', ${seed}, /${needs}/${kind}],`);
 }
 
 async function showSeed(seed: number, isTraced: boolean, only: string | undefined): Promise<void> {

@@ -16,6 +16,7 @@ import { weightBugs } from './pools/weight-bugs.ts';
 import { leaderBugs } from './leader-bugs.ts';
 import { limitBugs } from './limit-bugs.ts';
 import type { PlantedBug } from './planted-bug.ts';
+import { recoveryBugs } from './recovery-bugs.ts';
 import { reportBugs } from './report-bugs.ts';
 import { turnBugs } from './turn-bugs.ts';
 
@@ -77,6 +78,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...brokerBugs,
   ...escalationBugs,
   ...deathBugs,
+  ...recoveryBugs,
 };
 
 /** The store with some of its methods replaced. */

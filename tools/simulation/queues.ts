@@ -4,3 +4,6 @@ export const retryQueue = 'large';
 /** What a pool may serve beside the usual one. */
 export const furtherQueues = ['orders', 'mail'] as const;
 export const everyQueue: readonly string[] = [usualQueue, retryQueue, ...furtherQueues];
+
+/** When the TaskQueue is created in a world in which it comes late; virtual time. */
+export const lateQueueMs = 3_000;

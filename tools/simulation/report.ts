@@ -1,3 +1,4 @@
+import { kindOf } from './kernel/faults.ts';
 import type { SeedResult } from './seed-run.ts';
 
 /** What many seeds came to. */
@@ -9,19 +10,39 @@ export interface Tally {
   readonly faults: Record<string, number>;
   /** How often each pair of state and event occurred. */
   readonly coverage: Record<string, number>;
+  /** By promise: the worlds in which it was checked. */
+  readonly checked: Record<string, number>;
+  /** By allowance: how often it was used, and in how many worlds. */
+  readonly uses: Record<string, number>;
+  readonly excused: Record<string, number>;
   readonly failures: { readonly seed: number; readonly violation: string; readonly faults: readonly string[] }[];
 }
 
 export function emptyTally(): Tally {
-  return { seeds: 0, happenings: 0, virtualMs: 0, faults: {}, coverage: {}, failures: [] };
+  return {
+    seeds: 0,
+    happenings: 0,
+    virtualMs: 0,
+    faults: {},
+    coverage: {},
+    checked: {},
+    uses: {},
+    excused: {},
+    failures: [],
+  };
 }
 
 export function count(tally: Tally, result: SeedResult): void {
   tally.seeds += 1;
   tally.happenings += result.happenings;
   tally.virtualMs += result.endedAtMs;
-  for (const { key } of result.struck) add(tally.faults, key.slice(0, key.search(/[@!]/)), 1);
+  for (const { key } of result.struck) add(tally.faults, kindOf(key), 1);
   for (const [pair, times] of result.coverage) add(tally.coverage, pair, times);
+  for (const promise of result.findings.checked) add(tally.checked, promise, 1);
+  for (const [name, times] of result.findings.uses) {
+    add(tally.uses, name, times);
+    add(tally.excused, name, 1);
+  }
   if (result.violation !== undefined) {
     const faults = result.struck.map(({ key }) => key);
     tally.failures.push({ seed: result.seed, violation: result.violation, faults });
@@ -32,8 +53,9 @@ export function merge(into: Tally, other: Tally): void {
   into.seeds += other.seeds;
   into.happenings += other.happenings;
   into.virtualMs += other.virtualMs;
-  for (const [kind, times] of Object.entries(other.faults)) add(into.faults, kind, times);
-  for (const [pair, times] of Object.entries(other.coverage)) add(into.coverage, pair, times);
+  for (const counts of ['faults', 'coverage', 'checked', 'uses', 'excused'] as const) {
+    for (const [name, times] of Object.entries(other[counts])) add(into[counts], name, times);
+  }
   into.failures.push(...other.failures);
 }
 

@@ -1,6 +1,7 @@
 import { Chance } from './kernel/chance.ts';
 import type { FaultKind, Struck } from './kernel/faults.ts';
 import { noteJoinedSignals } from './kernel/joined-signals.ts';
+import type { Findings } from './oracle/findings.ts';
 import { withReports } from './reports.ts';
 import { drawSwarm, type Swarm } from './swarm.ts';
 import { World, type WorldOptions } from './world.ts';
@@ -16,6 +17,7 @@ export interface SeedResult {
   readonly endedAtMs: number;
   readonly struck: readonly Struck[];
   readonly coverage: ReadonlyMap<string, number>;
+  readonly findings: Pick<Findings, 'checked' | 'uses'>;
 }
 
 export interface SeedOptions extends Partial<Omit<WorldOptions, 'seed' | 'swarm'>> {
@@ -57,5 +59,6 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
     endedAtMs: timeline.nowMs,
     struck: faults.struck,
     coverage: oracle.coverage.counts,
+    findings: oracle.findings,
   };
 }

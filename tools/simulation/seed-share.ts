@@ -48,7 +48,10 @@ export async function runShare(share: SeedShare, tell: (tally: Tally) => void): 
   return tally;
 }
 
-function optionsOf({ bug, isHealthy, forgets, pools, interrupted }: SeedShare): SeedOptions {
+/** Which worlds the seeds stand for. Default: worlds of all kinds, without a planted bug. */
+export type WorldKind = Partial<Pick<SeedShare, 'bug' | 'isHealthy' | 'forgets' | 'pools' | 'interrupted'>>;
+
+export function optionsOf({ bug, isHealthy, forgets = false, pools, interrupted }: WorldKind): SeedOptions {
   return {
     ...(bug === undefined ? {} : plantedBugs[bug]!.options),
     ...(isHealthy

@@ -47,6 +47,8 @@ export interface Swarm {
   readonly pool?: PoolSwarm | undefined;
   /** Tasks run for long and tell how far they are. Default no. */
   readonly reports?: boolean;
+  /** Checkpoints count as too large for a status, and are left out. Default no. */
+  readonly hasNoCheckpoints?: boolean;
 }
 
 export interface SwarmWishes {
@@ -105,6 +107,8 @@ const plans: Readonly<Partial<Record<FaultKind, number>>> = {
 };
 
 const shareThatForgets = 0.3;
+/** Worlds in which no status has a checkpoint. It matters only to those whose Redis loses a whole run. */
+const shareWithoutCheckpoints = 0.1;
 
 /** Worlds in which several wide runs wait for one queue, and of those the ones in which nothing is broken. */
 const shareOfCrowds = 0.015;
@@ -180,6 +184,7 @@ export function drawSwarm(chance: Chance, { kinds, forgets = false, pools = fals
     deadlines: sometimes(chance, 0.1),
     hasLease: chance.split('lease').happens(0.15),
     holdsNothing: chance.split('memory').happens(0.2),
+    hasNoCheckpoints: chance.split('checkpoints').happens(shareWithoutCheckpoints),
     collides: false,
     faultsEndMs: chance.pick([2_000, 10_000, 60_000]),
   });

@@ -24,11 +24,11 @@ import { BoundsJudge } from './oracle/bounds-judge.ts';
 import { EndJudge } from './oracle/end-judge.ts';
 import { judgeWrites } from './oracle/judge-writes.ts';
 import { Oracle } from './oracle/oracle.ts';
-import { Violation } from './oracle/violation.ts';
 import type { WorkflowCase } from './oracle/workflow-case.ts';
+import { withoutCheckpoints } from './checkpoints.ts';
 import { Disasters } from './disasters.ts';
 import { PoolWorld, type ReaderPlant } from './pools/pool-world.ts';
-import { retryQueue, usualQueue } from './queues.ts';
+import { lateQueueMs, retryQueue, usualQueue } from './queues.ts';
 import { tellQueue } from './told-queues.ts';
 import { namespace, type Surroundings } from './surroundings.ts';
 import type { Swarm } from './swarm.ts';
@@ -106,9 +106,7 @@ export class World implements Surroundings {
     });
     const nowMs = (): number => this.timeline.nowMs;
     this.faults = new Faults({ seed, strengths: swarm.strengths, only: options.only, nowMs });
-    const isCalm = (): boolean => this.faults.struck.length === 0;
-    const isExact = (): boolean => this.faults.struck.every(({ key }) => key.startsWith('BrokerAway'));
-    this.oracle = new Oracle({ nowMs, isCalm, isExact, latencyMs: swarm.latencyMs });
+    this.oracle = new Oracle({ nowMs, hasStruck: (kinds) => this.faults.hasStruck(kinds), latencyMs: swarm.latencyMs });
     this.apiServer = { actor: new Actor('api'), isUp: true, incarnation: 1 };
     const uids = this.chance.split('uids');
     this.api = new FakeApiServer({
@@ -157,6 +155,8 @@ export class World implements Surroundings {
     await this.timeline.run(() => this.user.isDone && this.#isOver() && this.#isCleaned(), untilMs);
     await this.#judge();
     await this.#settle();
+    // Whatever throws ends the world before this line.
+    this.oracle.findings.checked.add('P13');
   }
 
   addOperator(name: string): SimulatedOperator {
@@ -180,7 +180,10 @@ export class World implements Surroundings {
         const planted = this.options.ports?.(ports) ?? ports;
         return swarm.holdsNothing ? holdingNothing(planted) : planted;
       },
-      kube: this.options.kube ?? ((client) => client),
+      kube: (client) => {
+        const planted = this.options.kube?.(client) ?? client;
+        return swarm.hasNoCheckpoints === true ? withoutCheckpoints(planted) : planted;
+      },
       pool: this.pool,
       asked: (settings) => {
         oracle.observed(name, { uid: settings.run.uid, suspended: settings.suspended });
@@ -207,7 +210,7 @@ export class World implements Surroundings {
       const told = { connection: connection.name, isCelery };
       this.timeline.in(delayMs, operator.actor, 'queues known', () => tellQueue(operator, name, told));
     };
-    tellLater(usualQueue, queueComesLate ? 3_000 : 0);
+    tellLater(usualQueue, queueComesLate ? lateQueueMs : 0);
     if (escalation !== undefined) tellLater(retryQueue, Math.max(0, escalation.comesAtMs - this.timeline.nowMs));
   }
 
@@ -278,17 +281,19 @@ export class World implements Surroundings {
   }
 
   async #judge(): Promise<void> {
+    const { findings } = this.oracle;
+    // Beside a pool whose pods find no node, runs end only if the other pool does the work.
+    if (this.faults.hasStruck(/^PoolHomeless/)) findings.checked.add('P25');
     for (const workflow of this.cases) {
       if (workflow.isDeleted) continue;
-      if (workflow.finished === undefined) {
-        throw new Violation('P1', `${workflow.key} has not ended within ${calmMs / 1000} s after the last fault`);
-      }
+      const why = (): string => `${workflow.key} has not ended within ${calmMs / 1000} s after the last fault`;
+      findings.hold('P1', workflow.finished !== undefined, why);
       await new EndJudge(this).judge(workflow);
       const writes = this.oracle.writes.of(workflow.uid);
-      if (writes !== undefined) judgeWrites(workflow.key, writes, this.faults.struck, this.swarm.reports);
+      if (writes !== undefined) judgeWrites(workflow.key, writes, this);
     }
     const [left] = this.#registered();
-    if (!this.#isCleaned()) throw new Violation('P10', `the run of ${left ?? ''} was never taken out of the registry`);
+    findings.hold('P10', this.#isCleaned(), () => `the run of ${left ?? ''} was never taken out of the registry`);
   }
 }
 

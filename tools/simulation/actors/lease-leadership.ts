@@ -1,7 +1,6 @@
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { leaseTimes } from '#operator/control/leader-gate.ts';
 import { Actor } from '../kernel/actor.ts';
-import { Violation } from '../oracle/violation.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { Leading } from './leadership.ts';
 import type { SimulatedOperator } from './simulated-operator.ts';
@@ -85,7 +84,6 @@ export class LeaseLeadership implements Leading {
       return each.isLeading && each.actor.state === 'Alive' && sinceMs <= latestMs;
     });
     const [one, other] = leading;
-    if (one === undefined || other === undefined) return;
-    oracle.fail(new Violation('P9', `${one.actor.name} and ${other.actor.name} lead at once`));
+    oracle.hold('P9', other === undefined, () => `${one?.actor.name} and ${other?.actor.name} lead at once`);
   }
 }

@@ -67,10 +67,10 @@ export class SimulatedUser {
     if (this.#chance.happens(swarm.deletes)) this.#deleteLater(name, workflow);
     if (this.#chance.happens(swarm.cancels)) this.#cancelLater(workflow);
     if (!this.#chance.happens(swarm.suspends)) return;
-    workflow.wasSuspended = true;
-    this.#editLater(workflow, 'suspends', { suspend: true }, () =>
-      this.#editLater(workflow, 'resumes', { suspend: false }),
-    );
+    this.#editLater(workflow, 'suspends', { suspend: true }, () => {
+      workflow.resumedAtMs = Infinity;
+      this.#editLater(workflow, 'resumes', { suspend: false }, () => (workflow.resumedAtMs = timeline.nowMs));
+    });
   }
 
   /** Where a pool has several queues, Workflows take turns. */
@@ -162,7 +162,7 @@ export class SimulatedUser {
     const isOfLater = state === 'Succeeded' || observedGeneration >= workflow.retriedAtGeneration;
     if (finishedAt === undefined || !isOfLater) workflow.finished = undefined;
     else if (workflow.finished === undefined) {
-      workflow.finished = { state, atMs: timeline.nowMs };
+      workflow.finished = { state, atMs: timeline.nowMs, losses: workflow.losses };
       noteEnd(workflow);
       if (state !== 'Succeeded') this.#maybeRetry(workflow);
     }

@@ -161,8 +161,8 @@ export class WorkerFleet {
         hasFailed: (id) => this.#hasFailed(id),
         isGreedy: (id) => this.#isGreedy(id),
         begins: (text, { message, poison, isRefused = false }) => {
-          if (isRefused) judgeRefusal(this.#world, message.task);
-          else this.#deaths.judge(text, poison !== undefined);
+          judgeRefusal(this.#world, message.task, isRefused);
+          if (!isRefused) this.#deaths.judge(text, poison !== undefined);
         },
         broken: (violation) => this.#world.oracle.fail(violation),
         died: (dead) => {

@@ -75,6 +75,10 @@ export interface Struck {
   readonly atMs: number;
 }
 
+export function kindOf(key: string): string {
+  return key.slice(0, key.search(/[@!]/));
+}
+
 export interface FaultsOptions {
   readonly seed: number;
   /** How likely each kind is at each occasion; absent: never. */
@@ -92,6 +96,7 @@ export class Faults {
   readonly struck: Struck[] = [];
   readonly #options: FaultsOptions;
   readonly #asked = new Map<string, number>();
+  readonly #struckKinds = new Set<string>();
   #isQuiet = false;
 
   constructor(options: FaultsOptions) {
@@ -114,7 +119,7 @@ export class Faults {
 
   /** The key of the fault, if it strikes here and now. */
   strike(kind: FaultKind, place: string): string | undefined {
-    const { strengths, seed, only, nowMs } = this.#options;
+    const { strengths, seed, only } = this.#options;
     const strength = this.#isQuiet ? undefined : strengths.get(kind);
     if (strength === undefined) return undefined;
     const site = `${kind}@${place}`;
@@ -123,8 +128,20 @@ export class Faults {
     const key = `${site}#${nth}`;
     const strikes = only === undefined ? hashOf(key, seed) / 4_294_967_296 < strength : only.has(key);
     if (!strikes) return undefined;
-    this.struck.push({ key, atMs: nowMs() });
+    this.note(key);
     return key;
+  }
+
+  /** The fault with this key strikes now. */
+  note(key: string): void {
+    this.struck.push({ key, atMs: this.#options.nowMs() });
+    this.#struckKinds.add(kindOf(key));
+  }
+
+  /** Whether a fault has struck whose kind matches. Default: of any kind. */
+  hasStruck(kinds = /./): boolean {
+    for (const kind of this.#struckKinds) if (kinds.test(kind)) return true;
+    return false;
   }
 
   /** A number that belongs to a fault that struck: how long, how much. Both bounds included. */

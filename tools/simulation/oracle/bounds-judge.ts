@@ -5,7 +5,6 @@ import { Actor } from '../kernel/actor.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { stageOf } from './ended-run.ts';
-import { Violation } from './violation.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 const lookEveryMs = 5_000;
@@ -18,7 +17,7 @@ const graceMs = 30_000;
 const opensMs = 10_000;
 
 /**
- * P20: a run is over in time though its broker takes nothing, as long as that answers. Looks now and then, in worlds in which nothing else goes wrong, at
+ * P20: a run is over in time though its broker takes nothing, as long as that answers. Looks now and then at
  * what was to be over by then: what a cancel or a deadline ends, and what has waited for longer than it may.
  */
 export class BoundsJudge {
@@ -41,11 +40,15 @@ export class BoundsJudge {
   #look(): void {
     const { oracle, faults, broker, timeline } = this.#world;
     if (!broker.isUp || broker.isHanging) this.#drivenSinceMs = timeline.nowMs + opensMs;
-    if (!faults.struck.every(({ key }) => key.startsWith('BrokerAway'))) return;
     for (const workflow of oracle.cases) {
-      if (!isJudged(workflow)) continue;
+      const { key, isDeleted, finished, stored, retryFailed } = workflow;
+      if (isDeleted || finished !== undefined || stored === undefined) continue;
       const late = this.#lateIn(workflow);
-      if (late !== undefined) oracle.fail(new Violation('P20', `${workflow.key}: ${late}`));
+      oracle.hold('P20', late === undefined, () => `${key}: ${late}`, {
+        // Who has a run tried again takes back what was to end it; it may be one that had ended before it began.
+        NewRound: stored.head.round > 0 || retryFailed > 0,
+        LateAfterFault: faults.hasStruck(/^(?!BrokerAway)/),
+      });
     }
   }
 
@@ -76,9 +79,4 @@ export class BoundsJudge {
     const sinceMs = stored!.head.begunAtMs - epochMs + slot.atTicks * tickMs;
     return this.#world.timeline.nowMs > Math.max(sinceMs + task.waitLimitMs, this.#drivenSinceMs) + heardMs;
   }
-}
-
-/** Who has a run tried again takes back what was to end it; it may be one that had ended before it began. */
-function isJudged({ isDeleted, finished, stored, retryFailed }: WorkflowCase): boolean {
-  return !isDeleted && finished === undefined && stored?.head.round === 0 && retryFailed === 0;
 }

@@ -1,7 +1,6 @@
 import { mostDeathsHeader } from '#core/celery/task-message.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { Violation } from './violation.ts';
 
 /** How a worker went, as the world knows and nobody else need. */
 export type TrueEnd = 'Died' | 'Asked';
@@ -19,6 +18,10 @@ interface Past {
 
 /** So many workers may die of a task before it is given up. One that is then tried elsewhere may kill one only. */
 const mostDeaths = 3;
+
+function textOf({ alone, among, asked }: Past): string {
+  return `${alone} workers died that ran it alone, ${among} that ran others, too, ${asked} were asked to go`;
+}
 
 function mostDeathsOf(text: string): number {
   return text.includes(`"${mostDeathsHeader}"`) ? 1 : mostDeaths;
@@ -55,30 +58,41 @@ export class DeathJudge {
 
   /** A worker begins with a task, or gives it up without: `isGivenUp`. */
   judge(text: string, isGivenUp: boolean): void {
-    const { alone, among, asked, unheard } = this.#pastOf(text);
-    // What Redis forgot may have been counted, and may be counted again.
-    if (this.#world.oracle.hasLostData) return;
-    const past = `${alone} workers died that ran it alone, ${among} that ran others, too, ${asked} were asked to go`;
     if (isGivenUp) this.#world.oracle.coverage.add('Task', 'Given up');
-    // How a pod went that no operator saw go is not known: it counts as a death.
-    const counted = alone + unheard + (this.#isSeen() ? 0 : asked);
+    this.#judgeGivenUp(text, isGivenUp);
+    this.#judgeRunAgain(text, isGivenUp);
+  }
+
+  #judgeGivenUp(text: string, isGivenUp: boolean): void {
+    const past = this.#pastOf(text);
+    const { alone, among, asked, unheard } = past;
+    const { oracle } = this.#world;
     const most = mostDeathsOf(text);
-    if (isGivenUp && counted < most)
-      this.#fail(alone + among < most ? 'P24' : 'P23', `${messageId(text)} is given up, though only ${past}`);
-    if (!isGivenUp && alone >= most && this.#isExact())
-      this.#fail('P23', `${messageId(text)} is run again, though ${past}`);
+    const allowed = {
+      DeathBeforeAck: unheard > 0 && alone + unheard >= most,
+      // What Redis forgot may have been counted, and may be counted again.
+      CountsForgotten: oracle.brokerLosses > 0,
+    };
+    const why = (): string => `${messageId(text)} is given up, though only ${textOf(past)}`;
+    const isKept = !isGivenUp || alone >= most;
+    if (among > 0) oracle.hold('P23', isKept || alone + among < most, why, allowed);
+    if (isGivenUp || asked > 0) oracle.hold('P24', isKept, why, allowed);
   }
 
-  /** Whether an operator was there whenever a pod went. */
-  #isSeen(): boolean {
-    const { swarm, faults } = this.#world;
-    return swarm.pool === undefined || !faults.struck.some(({ key }) => /^(Operator|TwoLeaders|Api|Watch)/.test(key));
-  }
-
-  /** Nothing went wrong but what is counted here. Of a pool's pod that goes while its container waits nobody tells how that ended. */
-  #isExact(): boolean {
-    const { swarm, faults } = this.#world;
-    return swarm.pool === undefined && faults.struck.every(({ key }) => /^(TaskGreedy|PodDrained)/.test(key));
+  #judgeRunAgain(text: string, isGivenUp: boolean): void {
+    const { oracle, faults, swarm } = this.#world;
+    const past = this.#pastOf(text);
+    if (past.alone === 0) return;
+    oracle.hold(
+      'P23',
+      isGivenUp || past.alone < mostDeathsOf(text),
+      () => `${messageId(text)} is run again, though ${textOf(past)}`,
+      {
+        CountsForgotten: oracle.brokerLosses > 0,
+        // Of a pool's pod that goes while its container waits, nobody tells how that ended.
+        DeathUncounted: swarm.pool !== undefined || faults.hasStruck(/^(?!TaskGreedy|PodDrained)/),
+      },
+    );
   }
 
   /** Of one retry of one attempt: each is counted by itself. */
@@ -87,9 +101,5 @@ export class DeathJudge {
     const past = this.#pasts.get(key) ?? { alone: 0, among: 0, asked: 0, unheard: 0 };
     this.#pasts.set(key, past);
     return past;
-  }
-
-  #fail(promise: string, what: string): void {
-    this.#world.oracle.fail(new Violation(promise, what));
   }
 }

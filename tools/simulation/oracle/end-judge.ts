@@ -1,23 +1,14 @@
 import type { StoredRun } from '#core/workflow/state/advance.ts';
-import type { FaultKind } from '../kernel/faults.ts';
+import { lateQueueMs } from '../queues.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { evaluationOf, stageOf, type Circumstances } from './ended-run.ts';
+import { hindering } from './hindering-faults.ts';
 import { judgeRun, shownState } from './judge-run.ts';
-import { Violation } from './violation.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 /** Faults after which a task may never answer, though it ran. */
-const losing: readonly FaultKind[] = [
-  'WorkerDies',
-  'WorkerHangs',
-  'WorkerThoughtDead',
-  'MessageVanishes',
-  'ResultVanishes',
-  'Redis',
-  'RequestLost',
-  'AnswerLost',
-  'Slow',
-] as readonly string[] as readonly FaultKind[];
+const losing =
+  /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|Redis|RequestLost|AnswerLost|Slow)/;
 
 type JudgedWorld = Pick<Surroundings, 'oracle' | 'swarm' | 'faults' | 'home'> & {
   readonly options: { readonly effects?: unknown };
@@ -34,17 +25,40 @@ export class EndJudge {
   /** Throws the `Violation` that was found. */
   async judge(workflow: WorkflowCase): Promise<void> {
     const state = workflow.finished?.state ?? '';
-    const { hasLostData } = this.#world.oracle;
+    if (state === 'DataLost') this.#judgeDataLost(workflow);
+    else await this.#judgeEnd(workflow, state);
+  }
+
+  async #judgeEnd(workflow: WorkflowCase, state: string): Promise<void> {
     const found = await this.#runOf(workflow);
-    // Only what forgets may make a run be forgotten.
-    if (hasLostData && (state === 'DataLost' || found === undefined)) return;
     if (found === undefined) {
-      judgeWithoutRun(workflow, state, this.#world.swarm.queueComesLate);
+      this.#judgeWithoutRun(workflow, state);
       return;
     }
     const expected = judgeRun({ workflow, ...found, ...this.#circumstancesOf(workflow) });
-    if (state === expected || this.#wasSeenBeforeLoss(workflow, state)) return;
-    throw new Violation('P4', `${workflow.key} ended as ${state} and should as ${expected}`);
+    const why = (): string => `${workflow.key} ended as ${state} and should as ${expected}`;
+    const allowed = { EitherEnd: this.#wasSeenBeforeLoss(workflow, state) };
+    this.#world.oracle.findings.hold('P4', state === expected, why, allowed);
+  }
+
+  /** A checkpoint that fits must be in the status, so a status without one is no excuse by itself. */
+  #judgeDataLost({ key, losses, wasMissed }: WorkflowCase): void {
+    const { oracle, swarm } = this.#world;
+    const isGone = losses > 0 && wasMissed;
+    const why = (): string =>
+      `${key} ended as DataLost, though ${isGone ? 'its checkpoint fits' : 'the operator or Redis still had its run'}`;
+    oracle.findings.hold('P1', false, why, { NoCheckpointLeft: isGone && swarm.hasNoCheckpoints === true });
+  }
+
+  /** A Workflow without tasks ends at once, and has no run; nor has one that was stopped before a queue took its first task. */
+  #judgeWithoutRun({ key, tasks, sent, cancelAskedAtMs, deadlineMs }: WorkflowCase, state: string): void {
+    const { oracle, swarm } = this.#world;
+    const isStopped =
+      (state === 'Cancelled' && cancelAskedAtMs < Infinity) ||
+      (state === 'DeadlineExceeded' && deadlineMs !== undefined);
+    oracle.findings.hold('P1', tasks.size === 0, () => `${key} ended as ${state} and has no run`, {
+      EndedUnbegun: isStopped && swarm.queueComesLate && sent.length === 0,
+    });
   }
 
   /**
@@ -53,50 +67,49 @@ export class EndJudge {
    */
   #wasSeenBeforeLoss(workflow: WorkflowCase, state: string): boolean {
     const stored = workflow.endedBeforeLoss;
-    if (stored === undefined || !this.#struck(['TwoLeaders'])) return false;
+    if (stored === undefined || !this.#world.faults.hasStruck(/^TwoLeaders/)) return false;
     return state === shownState(stored, evaluationOf({ workflow, stored }).states[0]);
   }
 
-  #circumstancesOf({ wasSuspended, canvas }: WorkflowCase): Circumstances {
-    const { isElsewhere, queueComesLate, latencyMs, size } = this.#world.swarm;
-    const { losses, hasLostData, firstFullAtMs } = this.#world.oracle;
-    const isHeld = wasSuspended || canvas.maxParallel !== undefined || size.wide > 0 || this.#isQueueSlow;
+  #circumstancesOf(workflow: WorkflowCase): Circumstances {
+    const { oracle, swarm, faults, options } = this.#world;
+    const mayCrash = options.effects !== undefined;
     return {
-      mayLose: this.#struck(losing),
-      mayRepeat: isElsewhere || this.#struck(['MessageRepeated']) || hasLostData,
-      losses,
-      latencyMs,
-      firstFullAtMs,
-      slowCallsAtMs: this.#world.faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
-      // Whoever watches every call may crash its caller.
-      isPrompt: !queueComesLate && !isHeld && this.#world.options.effects === undefined,
+      mayLose: faults.hasStruck(losing),
+      mayResend: swarm.isElsewhere && (mayCrash || faults.hasStruck(hindering)),
+      losses: wasOverBeforeLoss(workflow) ? 0 : workflow.losses,
+      latencyMs: swarm.latencyMs,
+      slowCallsAtMs: faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
+      mayCrash,
+      queuesKnownAtMs: Math.max(swarm.queueComesLate ? lateQueueMs : 0, swarm.escalation?.comesAtMs ?? 0) || -Infinity,
+      cases: oracle.cases,
+      findings: oracle.findings,
     };
   }
 
-  /** A queue may take no more for a time, however few tasks there are. */
-  get #isQueueSlow(): boolean {
-    const { escalation, pool } = this.#world.swarm;
-    if (escalation !== undefined && escalation.pausedUntilMs + escalation.comesAtMs > 0) return true;
-    return pool?.limits !== undefined || pool?.pause !== undefined;
-  }
-
-  /** What is lost of a run after it has ended nobody misses: it is then judged as it stood when its end was shown. */
   async #runOf(workflow: WorkflowCase) {
-    const run = this.#world.oracle.keyOf(workflow.uid);
-    const held = run === undefined ? undefined : await this.#world.home.data.runs.read(run);
-    const isWhole = held === undefined || !this.#mayBeAnother(workflow, held) || isStillWhole(workflow, held);
-    const stored = isWhole ? held : this.#whenShown(workflow, held);
-    if (run === undefined || stored === undefined || this.#isUnbegun(workflow, stored)) return undefined;
-    // An operator goes on with what it remembers.
-    const kept = this.#struck(['ValuesLost']) ? new Map([...workflow.keptEver, ...stored.kept]) : stored.kept;
-    return { run, stored: { ...stored, kept } };
+    const { oracle, home, faults } = this.#world;
+    const run = oracle.keyOf(workflow.uid);
+    if (run === undefined) return undefined;
+    const stored = this.#runToJudge(workflow, await home.data.runs.read(run));
+    if (stored === undefined || this.#isUnbegun(workflow, stored)) return undefined;
+    const isInMemory =
+      faults.hasStruck(/^ValuesLost/) && [...workflow.keptEver.keys()].some((at) => !stored.kept.has(at));
+    const mayRemember = oracle.findings.excuses('P4', { ResultOnlyInMemory: workflow.losses > 0 && isInMemory });
+    return { run, stored: mayRemember ? { ...stored, kept: new Map([...workflow.keptEver, ...stored.kept]) } : stored };
   }
 
-  /** If a second leader was still running it again after a loss, the end that was shown is the one before the loss. */
-  #whenShown(workflow: WorkflowCase, held: StoredRun): StoredRun {
+  /** The run as Redis has it. If that is no longer the run whose end was shown, the run as it stood at that end. */
+  #runToJudge(workflow: WorkflowCase, held: StoredRun | undefined): StoredRun | undefined {
+    const { oracle, faults } = this.#world;
+    if (held !== undefined && isStillWhole(workflow, held)) return held;
+    if (!oracle.findings.excuses('P4', { LostAfterEnd: workflow.losses > 0 })) return held;
     const stored = workflow.storedAtEnd ?? held;
-    const isRunAgain = this.#struck(['TwoLeaders']) && stageOf(workflow, stored) !== 'Ended';
-    return isRunAgain ? (workflow.endedBeforeLoss ?? stored) : stored;
+    if (stored === undefined || stageOf(workflow, stored) === 'Ended') return stored;
+    // A second leader was still running it again after a loss: the end that was shown is the one before the loss.
+    const { endedBeforeLoss } = workflow;
+    const isEarlierEnd = endedBeforeLoss !== undefined && faults.hasStruck(/^TwoLeaders/);
+    return oracle.findings.excuses('P4', { EitherEnd: isEarlierEnd }) ? endedBeforeLoss : stored;
   }
 
   /** Begun by an operator that did not know yet of its end without a beginning: it sends nothing before status tells of the run. */
@@ -105,29 +118,14 @@ export class EndJudge {
     // A run without tasks has ended as soon as it is begun.
     return stageOf(workflow, stored) !== 'Ended' || workflow.begunAtMs > (workflow.finished?.atMs ?? Infinity);
   }
+}
 
-  /** Redis forgot something of it; or a further round began, and a cancel was heard before anything of it was sent. */
-  #mayBeAnother({ cancelAskedAtMs, sent }: WorkflowCase, { head: { round } }: StoredRun): boolean {
-    const isInVain = cancelAskedAtMs < Infinity && round > 0 && sent.every((each) => each.round < round);
-    return this.#world.oracle.hasLostData || isInVain;
-  }
-
-  /** Whether any of these kinds has struck. */
-  #struck(kinds: readonly FaultKind[]): boolean {
-    return this.#world.faults.struck.some(({ key }) => kinds.some((kind) => key.startsWith(kind)));
-  }
+/** Redis lost data only after the end was shown, and nothing of the run was written back or sent since. */
+function wasOverBeforeLoss({ finished, lossesWhenRestored, sent }: WorkflowCase): boolean {
+  return finished?.losses === 0 && lossesWhenRestored === undefined && sent.every(({ losses }) => losses === 0);
 }
 
 /** It ended, and has not lost since what it kept. */
 function isStillWhole(workflow: WorkflowCase, held: StoredRun): boolean {
   return stageOf(workflow, held) === 'Ended' && held.kept.size >= (workflow.storedAtEnd?.kept.size ?? 0);
-}
-
-/** A Workflow without tasks ends at once, and has no run; nor has one that was stopped before a queue took its first task. */
-function judgeWithoutRun(workflow: WorkflowCase, state: string, queueComesLate: boolean): void {
-  const { key, tasks, sent, cancelAskedAtMs, deadlineMs } = workflow;
-  const isStopped =
-    (state === 'Cancelled' && cancelAskedAtMs < Infinity) || (state === 'DeadlineExceeded' && deadlineMs !== undefined);
-  if (isStopped && queueComesLate && sent.length === 0) return;
-  if (tasks.size > 0) throw new Violation('P1', `${key} ended as ${state} and has no run`);
 }

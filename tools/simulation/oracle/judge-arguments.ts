@@ -5,7 +5,7 @@ import { slotOf } from '#core/workflow/state/layout.ts';
 import { endedTaskId } from '#core/workflow/publish/message.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import { keyOf, type ExpectedCall, type Reference } from './expectation.ts';
-import { isOfThisMemory } from './same-memory.ts';
+import { earlierMemoryOf } from './same-memory.ts';
 import { standsFromBefore } from './stands-from-before.ts';
 import { same, Violation } from './violation.ts';
 import type { Execution } from './workflow-case.ts';
@@ -13,15 +13,16 @@ import type { Execution } from './workflow-case.ts';
 /** Every body of the last round was called with exactly what was recorded. */
 export function judgeAllArguments(ended: EndedRun, reference: Reference): void {
   for (const each of ended.workflow.executions) {
-    const isOfRound = each.round === ended.stored.head.round;
-    if (isOfRound && isOfThisMemory(each, ended)) judgeArguments(each, ended, reference);
+    if (ended.findings.excuses('P4', { NewRound: each.round !== ended.stored.head.round })) continue;
+    const call = reference.calls.get(keyOf(each.step, each.member));
+    // What was in flight when Redis lost its data is sent again, even if the steps before it then end otherwise.
+    const stands = call === undefined && ended.losses > 0 ? standsFromBefore(ended, each.step, each.member) : {};
+    const allowed = { ...earlierMemoryOf(each, ended), ...stands };
+    ended.findings.holdTo('P4', () => judgeArguments(each, call, { ended, reference }), allowed);
   }
 }
 
-function judgeArguments(each: Execution, ended: EndedRun, reference: Reference): void {
-  const call = reference.calls.get(keyOf(each.step, each.member));
-  // What was in flight when Redis lost its data is sent again, even if the steps before it then end otherwise.
-  if (call === undefined && ended.losses > 0 && standsFromBefore(ended, each.step, each.member)) return;
+function judgeArguments(each: Execution, call: ExpectedCall | undefined, { ended, reference }: Told): void {
   if (call === undefined) throw new Violation('P5', `${each.task} ran and should not`);
   const { items = [] } = call;
   same('P4', `the items of ${each.task}`, each.chunk?.items ?? [], wire(items));
@@ -75,12 +76,14 @@ function judgeErrback(
   same('P4', `the arguments of ${each.task}`, isPlain ? rest : each.args, wire(call.args));
   // An element that failed before it began has no call of its own, and a chunk is called by another task.
   if (failedCall === undefined || failedCall.items !== undefined) return;
+  const { task, args, kwargs } = failedCall;
+  const judge = (): void => {
+    if (isPlain) judgeRequest(each, failedCall, ended);
+    else if (told !== undefined)
+      same('P4', `what ${each.task} was told`, told, { task, args: wire(args), kwargs: wire([kwargs])[0] });
+  };
   // What came in may be lost, and is then left out; an attempt that was sent again may have failed in another way.
-  if (ended.mayRepeat) return;
-  if (told !== undefined) {
-    const { task, args, kwargs } = failedCall;
-    same('P4', `what ${each.task} was told`, told, { task, args: wire(args), kwargs: wire([kwargs])[0] });
-  } else if (isPlain) judgeRequest(each, failedCall, ended);
+  ended.findings.holdTo('P4', judge, { FailureForgotten: ended.losses > 0 });
 }
 
 /** The request of what failed, and how it failed, as a worker of ours gets them. */

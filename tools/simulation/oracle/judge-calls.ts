@@ -8,19 +8,21 @@ import { Violation } from './violation.ts';
 
 /** Who is to be called was called, each attempt by exactly one message; nobody else was. */
 export function judgeCalls(ended: EndedRun, reference: Reference): void {
-  const { workflow, stored } = ended;
+  const { workflow, stored, findings } = ended;
   const executed = new Set(workflow.executions.map(({ step, member }) => keyOf(step, member)));
-  const isOneRound = stored.head.round === 0;
   const mayFollowForgotten = hasTurned(ended);
   for (const each of workflow.executions) {
-    const { step, member } = each;
-    const key = keyOf(step, member);
-    if (standsFromBefore(ended, step, member)) continue;
-    if (mayFollowForgotten && !isOfThisMemory(each, ended)) continue;
-    if (isOneRound && !reference.calls.has(key)) throw new Violation('P5', `step ${key} ran and should not`);
+    const key = keyOf(each.step, each.member);
+    const { HandlerStands, StepStands } = standsFromBefore(ended, each.step, each.member);
+    findings.hold('P5', reference.calls.has(key), () => `step ${key} ran and should not`, {
+      HandlerStands,
+      StepStands: StepStands || (mayFollowForgotten && !isOfThisMemory(each, ended)),
+      NewRound: each.round < stored.head.round,
+    });
   }
   for (const call of reference.calls.values()) judgeRan(call, executed.has(keyOf(call.step, call.member)));
-  if (isOneRound && ended.losses === 0) judgeAttempts(ended, reference);
+  judgeSentOnce(ended);
+  judgeAllSent(ended, reference);
 }
 
 function judgeRan({ isCertain, isNever = false, task, step, member }: ExpectedCall, hasRun: boolean): void {
@@ -29,20 +31,25 @@ function judgeRan({ isCertain, isNever = false, task, step, member }: ExpectedCa
   if (isNever && hasRun) throw new Violation('P5', `${name} ran with what is no list of arguments`);
 }
 
-function judgeAttempts(ended: EndedRun, { calls }: Reference): void {
+function judgeSentOnce({ workflow, findings, losses, mayResend }: EndedRun): void {
   const sent = new Set<string>();
-  for (const { step, member, attempt } of ended.workflow.sent) {
-    const key = `${keyOf(step, member)}.${attempt}`;
-    if (sent.has(key) && !ended.mayRepeat) throw new Violation('P3', `attempt ${key} was sent twice`);
+  for (const { step, member, round, attempt } of workflow.sent) {
+    const key = `${keyOf(step, member)}.${attempt} of round ${round}`;
+    const allowed = { SentAgainAfterLoss: losses > 0, SentAgainFromOutbox: mayResend };
+    findings.hold('P3', !sent.has(key), () => `attempt ${key} was sent twice`, allowed);
     sent.add(key);
   }
+}
+
+function judgeAllSent(ended: EndedRun, { calls }: Reference): void {
+  const { workflow, findings, losses } = ended;
+  const sent = new Set(workflow.sent.map(({ step, member, attempt }) => `${keyOf(step, member)}.${attempt}`));
   for (const [key, { isCertain, step, member }] of calls) {
     const { attempt } = slotAt(ended, step, member)!;
     // An attempt may have waited too long before there was room to send it.
-    if (isBounded(ended.workflow.elements[step])) continue;
-    for (let i = 0; isCertain && i <= attempt; i += 1) {
-      if (!sent.has(`${key}.${i}`)) throw new Violation('P3', `attempt ${key}.${i} was never sent`);
-    }
+    const allowed = { GivenUpUnsent: isBounded(workflow.elements[step]), SentAgainAfterLoss: losses > 0 };
+    for (let i = 0; isCertain && i <= attempt; i += 1)
+      findings.hold('P3', sent.has(`${key}.${i}`), () => `attempt ${key}.${i} was never sent`, allowed);
   }
 }
 
@@ -51,18 +58,18 @@ function isBounded(element: Element | undefined): boolean {
 }
 
 /** Nothing is sent before all that it needs has been recorded. */
-export function judgeOrder({ workflow, stored }: EndedRun, reference: Reference): void {
-  if (stored.head.round > 0) return;
+export function judgeOrder({ workflow, stored, findings }: EndedRun, reference: Reference): void {
   for (const { step, member, change } of workflow.sent) {
     const call = reference.calls.get(keyOf(step, member));
     for (const before of call?.after ?? []) {
-      const { step: other, member: of } = reference.calls.get(before)!;
+      const { step: other, member: of, isCertain } = reference.calls.get(before)!;
       const endedAt = workflow.endedAt.get(slotOf(workflow.plan, stored.maps, other, of));
-      // What a cancel ended before it began is recorded late, or never.
-      const isEnded = reference.calls.get(before)!.isCertain;
-      if (!isEnded && stored.head.cancelled !== '') continue;
-      if ((endedAt ?? Infinity) > change)
-        throw new Violation('P5', `${keyOf(step, member)} was sent before ${before} had ended`);
+      const why = (): string => `${keyOf(step, member)} was sent before ${before} had ended`;
+      findings.hold('P5', (endedAt ?? Infinity) <= change, why, {
+        // What a cancel ended before it began is recorded late, or never.
+        AfterCancel: !isCertain && stored.head.cancelled !== '',
+        NewRound: stored.head.round > 0,
+      });
     }
   }
 }

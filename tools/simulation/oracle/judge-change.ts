@@ -2,7 +2,8 @@ import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts'
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { isInFlight, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
 import { epochMs } from '../kernel/timeline.ts';
-import { Violation } from './violation.ts';
+import type { Findings } from './findings.ts';
+import { hindering } from './hindering-faults.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 /** One change of a run, and what its world is like at that moment. */
@@ -13,43 +14,80 @@ export interface JudgedChange {
   readonly after: StoredRun;
   readonly nowMs: number;
   readonly latencyMs: number;
-  /** Nothing was broken so far. */
-  readonly isCalm: boolean;
+  /** Whether a fault of these kinds has struck so far. */
+  readonly hasStruck: (kinds: RegExp) => boolean;
   /** Since when the engine that makes it has known that nothing is to be sent; undefined while that is not so. */
   readonly suspendedAtMs: number | undefined;
 }
 
 /** What a user asked of a run beside its canvas holds at every change of it. */
-export function judgeChange(change: JudgedChange): void {
-  judgeParallel(change);
-  judgeSuspended(change);
-  judgeDeadline(change);
+export function judgeChange(change: JudgedChange, findings: Findings): void {
+  judgeCancelled(change, findings);
+  judgeParallel(change, findings);
+  judgeSuspended(change, findings);
+  judgeDeadline(change, findings);
+  judgeDone(change, findings);
 }
 
-function judgeParallel({ workflow, after }: JudgedChange): void {
+function judgeDone(
+  { workflow: { doneBeforeLoss, retryFailed }, request, hasStruck }: JudgedChange,
+  findings: Findings,
+): void {
+  if (doneBeforeLoss.size === 0) return;
+  const again = request.publishes.find(({ at }) => doneBeforeLoss.has(at));
+  findings.hold(
+    'P33',
+    again === undefined,
+    () => `step ${again?.at} was sent again, though status showed that it had succeeded`,
+    {
+      NewRound: retryFailed > 0,
+      RestoredTwice: hasStruck(/^TwoLeaders/),
+    },
+  );
+}
+
+function judgeCancelled({ request, before }: JudgedChange, findings: Findings): void {
+  if (before.head.cancelled === '') return;
+  const isKept = request.publishes.every(({ isCleanUp }) => isCleanUp);
+  findings.hold('P6', isKept, () => 'a task was sent after the cancel was recorded');
+}
+
+function judgeParallel({ workflow, after }: JudgedChange, findings: Findings): void {
   const { maxParallel } = workflow.canvas;
   if (maxParallel === undefined) return;
   let inFlight = 0;
   forEachTaskSlot(workflow.plan, after.maps, ({ role }, _member, at) => {
     if (role === 'Member' && isInFlight(slotStateAt(after.slots, at))) inFlight += 1;
   });
-  if (inFlight <= maxParallel) return;
-  throw new Violation('P16', `${inFlight} tasks are in flight, and maxParallel is ${maxParallel}`);
+  findings.hold(
+    'P16',
+    inFlight <= maxParallel,
+    () => `${inFlight} tasks are in flight, and maxParallel is ${maxParallel}`,
+  );
 }
 
-/** What was decided a moment before the engine heard of it is still on its way. */
-function judgeSuspended({ request, before, suspendedAtMs, nowMs, latencyMs }: JudgedChange): void {
-  if (suspendedAtMs === undefined || request.publishes.length === 0 || before.head.cancelled !== '') return;
-  if (nowMs <= suspendedAtMs + 2 * latencyMs) return;
-  throw new Violation('P17', `a task was sent ${(nowMs - suspendedAtMs).toFixed(1)} ms after the run was suspended`);
+/** A cancel overrides `suspend`. What was decided a moment before the engine heard of it is still on its way. */
+function judgeSuspended({ request, before, suspendedAtMs, nowMs, latencyMs }: JudgedChange, findings: Findings): void {
+  if (suspendedAtMs === undefined || before.head.cancelled !== '') return;
+  const afterMs = nowMs - suspendedAtMs;
+  const isKept = request.publishes.length === 0 || nowMs <= suspendedAtMs + 2 * latencyMs;
+  findings.hold('P17', isKept, () => `a task was sent ${afterMs.toFixed(1)} ms after the run was suspended`);
 }
 
-function judgeDeadline({ workflow, request, before, nowMs, latencyMs, isCalm }: JudgedChange): void {
-  if (workflow.deadlineMs === undefined || before.head.round > 0) return;
-  const dueMs = before.head.begunAtMs - epochMs + workflow.deadlineMs;
-  if (request.cancel === 'DeadlineExceeded' && nowMs < dueMs - tickMs - latencyMs)
-    throw new Violation('P15', `the deadline struck ${(dueMs - nowMs).toFixed(1)} ms too early`);
-  const isSending = before.head.cancelled === '' && request.publishes.some(({ isCleanUp }) => !isCleanUp);
-  if (isCalm && isSending && nowMs > dueMs + 100 + 20 * latencyMs)
-    throw new Violation('P15', `a task was sent ${(nowMs - dueMs).toFixed(1)} ms after the deadline`);
+function judgeDeadline(
+  { workflow, request, before, nowMs, latencyMs, hasStruck }: JudgedChange,
+  findings: Findings,
+): void {
+  // The simulated user takes the deadline away when asking for another round.
+  if (workflow.deadlineMs === undefined || findings.excuses('P15', { NewRound: before.head.round > 0 })) return;
+  const lateMs = nowMs - (before.head.begunAtMs - epochMs + workflow.deadlineMs);
+  if (request.cancel === 'DeadlineExceeded')
+    findings.hold(
+      'P15',
+      -lateMs <= tickMs + latencyMs,
+      () => `the deadline struck ${(-lateMs).toFixed(1)} ms too early`,
+    );
+  if (before.head.cancelled !== '' || request.publishes.every(({ isCleanUp }) => isCleanUp)) return;
+  const why = (): string => `a task was sent ${lateMs.toFixed(1)} ms after the deadline`;
+  findings.hold('P32', lateMs <= 100 + 20 * latencyMs, why, { LateAfterFault: hasStruck(hindering) });
 }

@@ -43,11 +43,12 @@ export function judgeRun(ended: EndedRun): string {
 }
 
 /** `Lost` where Redis forgot a result of a cancelled run: it is not made again, and the run has ended all the same. */
-function valueOfRun({ workflow, stored, losses }: EndedRun): JsonText | 'Lost' {
+function valueOfRun({ workflow, stored, losses, findings }: EndedRun): JsonText | 'Lost' {
   try {
     return valueOf(workflow.plan, stateOf(stored), { step: 0, member: 0 });
   } catch (error) {
-    if (error instanceof ResultLost && losses > 0 && stored.head.cancelled !== '') return 'Lost';
+    const isGone = error instanceof ResultLost && losses > 0 && stored.head.cancelled !== '';
+    if (findings.excuses('P4', { ResultGoneAfterCancel: isGone })) return 'Lost';
     throw error;
   }
 }
@@ -59,6 +60,9 @@ export function shownState(stored: EndedRun['stored'], root: string | undefined)
   return root === 'Cancelled' ? 'Cancelled' : 'Failed';
 }
 
+/** How a task fails whose message, worker or result is gone. */
+const lostAs = ['WorkerLost', 'NoResult', 'ResultLost'];
+
 /** Where a member stands in the record, and what its body did. */
 interface Recorded {
   readonly name: string;
@@ -67,6 +71,7 @@ interface Recorded {
   readonly bodies: readonly Execution[];
   /** Failures that the engine may establish by itself. */
   readonly engines: readonly string[] | 'Any';
+  readonly ended: EndedRun;
 }
 
 function recordedEnd(
@@ -74,7 +79,7 @@ function recordedEnd(
   { step, member }: { readonly step: number; readonly member: number },
   isNever: boolean,
 ): RecordedEnd {
-  const { workflow, stored, mayLose } = ended;
+  const { workflow, stored } = ended;
   const slot = slotAt(ended, step, member);
   if (slot === undefined) return unknownEnd;
   const { path, kind } = workflow.plan.steps[step]!;
@@ -83,7 +88,8 @@ function recordedEnd(
     slot,
     kept: stored.kept.get(slotOf(workflow.plan, stored.maps, step, member)) as JsonText | undefined,
     bodies: workflow.executions.filter((each) => each.step === step && each.member === member),
-    engines: mayLose || kind !== 'Task' ? 'Any' : enginesOf(workflow, step, isNever),
+    engines: kind === 'Task' ? enginesOf(workflow, step, isNever) : 'Any',
+    ended,
   });
 }
 
@@ -119,18 +125,18 @@ function successText({ name, slot, kept, bodies }: Recorded): string {
 }
 
 /** A failure counts from the newest attempt only. */
-function failureText({ name, slot, kept, bodies, engines }: Recorded): string {
+function failureText({ name, slot, kept, bodies, engines, ended }: Recorded): string {
   const { exc } = decodeFailure(kept);
   const isOwn = bodies.some((each) => each.attempt === slot.attempt && !each.succeeded && each.text === exc);
-  const isEngines = exc.includes('"exc_module":"arpeggio"');
-  if (isOwn || (isEngines && (engines === 'Any' || engines.some((type) => exc.includes(`"exc_type":"${type}"`)))))
-    return exc;
-  throw new Violation('P2', `${name} is recorded as ${slot.state} and never failed so: ${exc}`);
-}
-
-/** What its condition said stands, though what comes before it was made again and ended otherwise. */
-function isFromBefore({ losses }: EndedRun, is: Evaluation['states'][number] | undefined): boolean {
-  return losses > 0 && is === 'PassedOver';
+  const isEngines = (types: Recorded['engines']): boolean =>
+    exc.includes('"exc_module":"arpeggio"') &&
+    (types === 'Any' || types.some((type) => exc.includes(`"exc_type":"${type}"`)));
+  const why = (): string => `${name} is recorded as ${slot.state} and never failed so: ${exc}`;
+  ended.findings.hold('P2', isOwn || isEngines(engines), why, {
+    FailureForgotten: ended.losses > 0 && kept === undefined,
+    LostAttempt: (ended.mayLose || ended.losses > 0) && isEngines(lostAs),
+  });
+  return exc;
 }
 
 function judgeStates(ended: EndedRun, { states }: Evaluation, reference: Reference): void {
@@ -143,7 +149,7 @@ function judgeStates(ended: EndedRun, { states }: Evaluation, reference: Referen
     const { map, path } = plan.steps[step]!;
     if (map !== -1 && !stored.maps.has(map)) continue;
     const is = states[slotOf(plan, stored.maps, step, member)];
-    if (expected === 'Skipped' && (isFromBefore(ended, is) || standsFromBefore(ended, step, member))) continue;
-    same('P4', `the state of ${path}, item ${member},`, is, expected);
+    const allowed = expected === 'Skipped' ? standsFromBefore(ended, step, member) : {};
+    ended.findings.holdTo('P4', () => same('P4', `the state of ${path}, item ${member},`, is, expected), allowed);
   }
 }

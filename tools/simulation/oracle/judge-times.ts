@@ -4,9 +4,10 @@ import { slotOf } from '#core/workflow/state/layout.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import type { Task } from '../canvas/canvas.ts';
 import { epochMs } from '../kernel/timeline.ts';
+import type { Allowed } from './allowances.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import { keyOf, type ExpectedCall, type Reference } from './expectation.ts';
-import { Violation } from './violation.ts';
+import { reasonsToHoldBack } from './held-back.ts';
 import type { Sent } from './workflow-case.ts';
 
 /** What nobody may exceed, however slow the connections are, while nothing is broken. */
@@ -24,13 +25,11 @@ interface Due {
   readonly toMs: number;
 }
 
-/**
- * Nothing is sent or given up before its time; and while nothing is broken, nothing is sent late, nor taken by a worker
- * that should have been given up. Further rounds and forgotten runs begin at moments of their own, and are left out.
- */
+/** Nothing is sent or given up before its time (P15). Nothing is sent late, or left for a worker after its time (P32). */
 export function judgeTimes(ended: EndedRun, reference: Reference): void {
-  const { stored, losses, workflow } = ended;
-  if (stored.head.round > 0 || stored.head.cancelled !== '' || losses > 0) return;
+  const { stored, losses, workflow, findings } = ended;
+  // Recovered runs and further rounds begin at moments of their own, from which the judge cannot compute what is due.
+  if (findings.excuses('P15', { CountsForgotten: losses > 0, NewRound: stored.head.round > 0 })) return;
   for (const sent of workflow.sent) judgeSent(ended, reference, sent);
   for (const call of reference.calls.values()) judgeGivenUp(ended, reference, call);
   for (const claim of workflow.claims) judgeClaim(ended, reference, claim);
@@ -39,11 +38,27 @@ export function judgeTimes(ended: EndedRun, reference: Reference): void {
 function judgeSent(ended: EndedRun, reference: Reference, sent: Sent): void {
   const due = dueOf(ended, reference, sent);
   if (due === undefined) return;
-  const name = `attempt ${sent.attempt} of ${keyOf(sent.step, sent.member)}`;
-  if (sent.atMs < due.fromMs - earlyMs(ended, sent.atMs))
-    throw new Violation('P15', `${name} was sent at ${textOf(sent.atMs)} and is due at ${textOf(due.fromMs)}`);
-  if (sent.isCalm && ended.isPrompt && sent.atMs <= ended.firstFullAtMs && sent.atMs > due.toMs + lateMs(ended))
-    throw new Violation('P15', `${name} was sent at ${textOf(sent.atMs)} and was due at ${textOf(due.toMs)}`);
+  const what = (): string => `${nameOf(sent)} was sent at ${textOf(sent.atMs)}`;
+  holdToNotEarly(ended, { atMs: sent.atMs, dueMs: due.fromMs }, () => `${what()} and is due at ${textOf(due.fromMs)}`);
+  const isLate = sent.atMs > due.toMs + lateMs(ended);
+  ended.findings.hold('P32', !isLate, () => `${what()} and was due at ${textOf(due.toMs)}`, {
+    ...(isLate ? reasonsToHoldBack(ended, sent, lateMs(ended)) : {}),
+    LateAfterFault: sent.isHindered || ended.mayCrash,
+  });
+}
+
+/** Times are kept in ticks, and decided upon a moment before they are written, or seconds if a call between is slow. */
+function holdToNotEarly(
+  { findings, latencyMs, slowCallsAtMs }: EndedRun,
+  { atMs, dueMs }: { readonly atMs: number; readonly dueMs: number },
+  why: () => string,
+): void {
+  const earlyMs = dueMs - atMs - tickMs - latencyMs;
+  findings.hold('P15', earlyMs <= 0, why, {
+    EarlyAfterSlowCall: slowCallsAtMs.some(
+      (slowMs) => atMs - slowMs > Math.max(0, earlyMs) && atMs - slowMs < longestCallMs,
+    ),
+  });
 }
 
 /** An attempt that waited too long did wait so long. */
@@ -54,38 +69,34 @@ function judgeGivenUp(ended: EndedRun, reference: Reference, call: ExpectedCall)
   const at = slot === undefined ? -1 : slotOf(workflow.plan, stored.maps, step, member);
   const atMs = workflow.endedAtMs.get(at);
   if (slot === undefined || atMs === undefined || slot.state === 'Succeeded') return;
-  const type = givenUpAs(stored.kept.get(at), ended.mayLose);
+  const type = givenUpAs(stored.kept.get(at));
   const limit = type && limitOf(ended, reference, { step, member, attempt: slot.attempt })?.[type];
-  if (limit === undefined || atMs >= limit.fromMs - earlyMs(ended, atMs)) return;
-  throw new Violation(
-    'P15',
-    `${keyOf(step, member)} ended as ${type} at ${textOf(atMs)}, before ${textOf(limit.fromMs)}`,
-  );
+  if (limit === undefined) return;
+  const why = (): string =>
+    `${keyOf(step, member)} ended as ${type} at ${textOf(atMs)}, before ${textOf(limit.fromMs)}`;
+  holdToNotEarly(ended, { atMs, dueMs: limit.fromMs }, why);
 }
 
-/** A worker refuses by its own clock; slow answers keep the operator's idea of that behind for a while. */
-function givenUpAs(kept: KeptText | undefined, mayBeSlow: boolean): 'expires' | 'waitLimit' | undefined {
+function givenUpAs(kept: KeptText | undefined): 'expires' | 'waitLimit' | undefined {
   const { exc } = decodeFailure(kept);
   if (!exc.includes('"exc_module":"arpeggio"')) return undefined;
-  if (exc.includes('"exc_type":"Expired"')) return mayBeSlow ? undefined : 'expires';
+  if (exc.includes('"exc_type":"Expired"')) return 'expires';
   return exc.includes('"exc_type":"WaitLimitExceeded"') ? 'waitLimit' : undefined;
 }
 
 /** What has waited too long is taken back before a worker takes it. */
 function judgeClaim(ended: EndedRun, reference: Reference, claim: Sent): void {
-  if (!claim.isCalm || !ended.isPrompt) return;
   const { expires, waitLimit } = limitOf(ended, reference, claim) ?? {};
   const sent = ended.workflow.sent.find(
     ({ step, member, attempt }) => step === claim.step && member === claim.member && attempt === claim.attempt,
   );
   for (const limit of [expires, waitLimit]) {
     // What was sent after its time is for the worker to refuse.
-    if (limit === undefined || (sent?.atMs ?? 0) > limit.toMs || claim.atMs <= limit.toMs + lateMs(ended)) continue;
-    const name = `attempt ${claim.attempt} of ${keyOf(claim.step, claim.member)}`;
-    throw new Violation(
-      'P15',
-      `${name} was left in its queue until ${textOf(claim.atMs)}, after ${textOf(limit.toMs)}`,
-    );
+    if (limit === undefined || (sent?.atMs ?? 0) > limit.toMs) continue;
+    const why = (): string =>
+      `${nameOf(claim)} was left in its queue until ${textOf(claim.atMs)}, after ${textOf(limit.toMs)}`;
+    const allowed: Allowed<'P32'> = { LateAfterFault: claim.isHindered || ended.mayCrash };
+    ended.findings.hold('P32', claim.atMs <= limit.toMs + lateMs(ended), why, allowed);
   }
 }
 
@@ -140,7 +151,7 @@ function againDue(
   { step, member, attempt }: Attempt,
 ): Due | undefined {
   const slot = slotOf(workflow.plan, stored.maps, step, member);
-  const before = Array.from({ length: attempt }, (_, nth) => workflow.again.get(`${slot}.${nth + 1}`));
+  const before = workflow.causesOf({ round: 0, attempt }, slot);
   const last = before.at(-1);
   if (last === undefined) return undefined;
   if (last.isLost || retry === undefined) return { fromMs: last.atMs, toMs: last.atMs };
@@ -154,10 +165,8 @@ function taskOf({ workflow }: EndedRun, { step }: Attempt): Task | undefined {
   return element?.kind === 'task' ? element : undefined;
 }
 
-/** Times are kept in ticks, and decided upon a moment before they are written, or seconds if a call between is slow. */
-function earlyMs({ latencyMs, slowCallsAtMs }: EndedRun, sentAtMs: number): number {
-  const slow = slowCallsAtMs.find((atMs) => atMs < sentAtMs && sentAtMs - atMs < longestCallMs);
-  return tickMs + latencyMs + (slow === undefined ? 0 : sentAtMs - slow);
+function nameOf({ step, member, attempt }: Attempt): string {
+  return `attempt ${attempt} of ${keyOf(step, member)}`;
 }
 
 function lateMs({ latencyMs }: EndedRun): number {

@@ -1,7 +1,6 @@
 import { limits } from '#core/base/limits.ts';
-import type { Struck } from '../kernel/faults.ts';
+import type { Surroundings } from '../surroundings.ts';
 import type { WritesOf } from './api-writes.ts';
-import { Violation } from './violation.ts';
 
 /** A run that nobody disturbs is written about so often at most: by how long it took, and by the hour after that. */
 const most = [
@@ -22,27 +21,29 @@ const perDisturbance = { writes: 2, events: 1 };
 const disturbing =
   /^(Operator|TwoLeaders|Api|Redis|RunLost|ValuesLost|OutboxLost|Broker|Secret|RequestLost|AnswerLost|Slow|Watch|SubscriberCut|ClockSkew|PoolHomeless)/;
 
-/** The API server is written to seldom, and people are told little: never one event for each task. `reports`: tasks tell how far they are. */
-export function judgeWrites(key: string, writes: WritesOf, struck: readonly Struck[], reports = false): void {
+/** The API server is written to seldom, and people are told little: never one event for each task. */
+export function judgeWrites(key: string, writes: WritesOf, { faults, swarm, oracle }: Surroundings): void {
   const { createdAtMs, endedAtMs, statuses, events, wishes, stuckPools } = writes;
   if (endedAtMs === undefined) return;
-  const disturbances = struck.filter((fault) => disturbing.test(fault.key)).length;
-  // A pool whose pods die again and again is stuck anew each time. The bound on all writes, below, holds all the same.
-  const allowedEvents = mostEvents + stuckPools + wishes * perWish.events + disturbances * perDisturbance.events;
-  if (events > allowedEvents) {
-    throw new Violation('P11', `${key}: ${events} events were written, and ${allowedEvents} at most are worth telling`);
-  }
+  const disturbances = faults.struck.filter((fault) => disturbing.test(fault.key)).length;
+  const dueEvents = mostEvents + wishes * perWish.events;
+  const why = (): string => `${key}: ${events} events were written, and ${dueEvents} at most are worth telling`;
+  oracle.findings.hold('P11', events <= dueEvents, why, {
+    // A pool whose pods die again and again is stuck anew each time. The bound on all writes, below, holds all the same.
+    StuckAgain: events > dueEvents && events <= dueEvents + stuckPools,
+    WritesAfterFault: events > dueEvents && events <= dueEvents + stuckPools + disturbances * perDisturbance.events,
+  });
   const tookMs = endedAtMs - createdAtMs;
   // What is asked for may be a further round, which is told of as the first was.
+  const ofWish = Math.max(perWish.writes, usual(tookMs));
+  const ofReports = swarm.reports === true ? Math.ceil(tookMs / (limits.reportSeconds * 1_000)) : 0;
+  const due = usual(tookMs) + ofReports + mostEvents + wishes * ofWish;
   // A second leader takes over each such round anew, and may write its status once more.
-  const ofSecondLeader = struck.some((fault) => fault.key.startsWith('TwoLeaders')) ? 1 : 0;
-  const ofWish = Math.max(perWish.writes, usual(tookMs)) + ofSecondLeader;
-  const ofReports = reports ? Math.ceil(tookMs / (limits.reportSeconds * 1_000)) : 0;
-  const allowed = usual(tookMs) + ofReports + mostEvents + wishes * ofWish + disturbances * perDisturbance.writes;
-  if (statuses + events > allowed) {
-    const found = `${statuses} statuses and ${events} events in ${Math.round(tookMs)} ms`;
-    throw new Violation('P11', `${key}: ${found}; ${allowed} writes at most are due`);
-  }
+  const more = disturbances * perDisturbance.writes + (faults.hasStruck(/^TwoLeaders/) ? wishes : 0);
+  const found = (): string =>
+    `${key}: ${statuses} statuses and ${events} events in ${Math.round(tookMs)} ms; ${due} writes at most are due`;
+  const all = statuses + events;
+  oracle.findings.hold('P11', all <= due, found, { WritesAfterFault: all > due && all <= due + more });
 }
 
 function usual(tookMs: number): number {

@@ -2,7 +2,6 @@ import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { rulesText } from '#core/traffic/traffic-rules.ts';
 import type { QueueLimits } from '../pools/queue-limits.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { Violation } from './violation.ts';
 
 /** Workers know new limits within this time, or when every operator may be expected to have heard of them. */
 const knownWithinMs = 2_000;
@@ -61,16 +60,19 @@ export class LimitJudge {
     const stored = this.#stored;
     if (stored !== this.#takenUnder) this.#ahead = 0;
     this.#takenUnder = stored;
-    const limits = this.#limitsOfLate(this.#isStored);
-    if (limits.some((each) => each === unlimited)) return;
-    const fail = (why: string): void =>
-      oracle.fail(new Violation('P27', `a task was taken from ${this.#queue} ${why}`));
-    if (limits.every(({ paused }) => paused)) fail('though it is paused');
+    // After a failure operators may hear of new limits late.
+    const limits = this.#limitsSince(knownWithinMs, this.#isStored);
+    const older = this.#limitsOfLate(this.#isStored);
     const atWorkers = broker.data.broker.heldUnder('').filter(({ queue }) => queue === this.#queue).length;
-    const most = Math.max(...limits.map(({ maxInFlight }) => maxInFlight));
-    if (atWorkers > most) fail(`and ${atWorkers} are at workers, of ${most} that may be`);
-    this.#judgeRate(Math.min(...limits.map(({ everyMs }) => everyMs)), fail);
-    oracle.coverage.add('Limited queue', 'Taken from');
+    const mayTake = ({ paused, maxInFlight }: Limits): boolean => !paused && atWorkers <= maxInFlight;
+    if (!limits.includes(unlimited)) {
+      const why = (): string =>
+        `a task was taken from ${this.#queue}, and ${atWorkers} are at workers, under ${JSON.stringify(limits)}`;
+      const isKept = limits.some(mayTake);
+      oracle.hold('P27', isKept, why, { LateAfterFault: older.length > limits.length && older.some(mayTake) });
+      oracle.coverage.add('Limited queue', 'Taken from');
+    }
+    this.#judgeRate(leastEveryMs(limits), leastEveryMs(older));
   }
 
   /** Of so many tasks, those that may be at workers soon: pods are asked for no others. */
@@ -98,25 +100,39 @@ export class LimitJudge {
 
   /** Those that workers may take for the ones that hold. Once they can read the newest, they keep no others. */
   #limitsOfLate(isStored: boolean): readonly Limits[] {
-    const { timeline, faults } = this.#world;
-    const sinceMs = timeline.nowMs - (faults.struck.length === 0 ? knownWithinMs : knownAtLastMs);
+    return this.#limitsSince(this.#world.faults.hasStruck() ? knownAtLastMs : knownWithinMs, isStored);
+  }
+
+  #limitsSince(agoMs: number, isStored: boolean): readonly Limits[] {
+    const sinceMs = this.#world.timeline.nowMs - agoMs;
     const next = this.#changes.findIndex(({ atMs }) => atMs > sinceMs);
     const ofLate = isStored || next === -1 ? this.#changes.slice(-1) : this.#changes.slice(next - 1);
     return ofLate.map(({ limits }) => limits);
   }
 
-  #judgeRate(everyMs: number, fail: (why: string) => void): void {
+  #judgeRate(newestMs: number, everyMs: number): void {
     const { timeline, oracle } = this.#world;
+    oracle.findings.excuses('P27', { LateAfterFault: everyMs < newestMs });
     // Redis may have forgotten when the next task may begin.
-    if (everyMs === 0 || oracle.losses > this.#losses) this.#ahead = 0;
-    this.#losses = oracle.losses;
+    if (everyMs === 0 || oracle.findings.excuses('P27', { CountsForgotten: oracle.brokerLosses > this.#losses }))
+      this.#ahead = 0;
+    this.#losses = oracle.brokerLosses;
     if (everyMs === 0) return;
     this.#ahead = Math.max(0, this.#ahead - (timeline.nowMs - this.#countedAtMs) / everyMs) + 1;
     this.#countedAtMs = timeline.nowMs;
     // Times are whole milliseconds where they are kept.
     const most = Math.max(1, Math.floor(togetherMs / everyMs)) + 2 / everyMs;
-    if (this.#ahead > most) fail(`${((this.#ahead - most) * everyMs).toFixed(1)} ms too early for its rate`);
+    const earlyMs = (this.#ahead - most) * everyMs;
+    oracle.hold(
+      'P27',
+      earlyMs <= 0,
+      () => `a task was taken from ${this.#queue} ${earlyMs.toFixed(1)} ms too early for its rate`,
+    );
   }
+}
+
+function leastEveryMs(limits: readonly Limits[]): number {
+  return Math.min(...limits.map(({ everyMs }) => everyMs));
 }
 
 function limitsOf({ paused = false, maxInFlight = Infinity, rateLimit }: QueueLimits): Limits {

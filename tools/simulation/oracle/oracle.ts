@@ -8,20 +8,24 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { decodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
-import type { RunKey } from '#io/runs/run-store.ts';
+import type { BeginAnswer, RunKey } from '#io/runs/run-store.ts';
 import type { EventNote } from '#io/kube/event-recorder.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 import type { StoreWitness } from '../servers/redis-ports.ts';
 import { canary } from '../canvas/random-canvas.ts';
 import { everyQueue, retryQueue } from '../queues.ts';
+import type { Allowed } from './allowances.ts';
 import { ApiWrites } from './api-writes.ts';
 import { Coverage, escalated, lostAttempt } from './coverage.ts';
 import { stageOf } from './ended-run.ts';
+import { Findings } from './findings.ts';
+import { hindering } from './hindering-faults.ts';
 import { judgeChange } from './judge-change.ts';
+import type { PromiseName } from './promises.ts';
 import { same, Violation } from './violation.ts';
 import { TurnJudge } from './turn-judge.ts';
-import { mostWaiting, usualWindow, type WindowCircumstances } from './window-size.ts';
-import type { Sent, WorkflowCase } from './workflow-case.ts';
+import { mostWaiting, type WindowCircumstances } from './window-size.ts';
+import { attemptKey, type Sent, type WorkflowCase } from './workflow-case.ts';
 
 type Change = Parameters<StoreWitness['advanced']>[0];
 
@@ -33,10 +37,8 @@ interface Runs {
 export interface OracleSurroundings {
   /** Virtual time. */
   readonly nowMs: () => number;
-  /** Nothing was broken so far. */
-  readonly isCalm: () => boolean;
-  /** Nothing was broken but a broker: then what operators do is known to the moment. */
-  readonly isExact: () => boolean;
+  /** Whether a fault of these kinds has struck so far. Default: of any kind. */
+  readonly hasStruck: (kinds?: RegExp) => boolean;
   /** Of every connection. */
   readonly latencyMs: number;
 }
@@ -53,30 +55,29 @@ const statusBytes = 64 * 1024;
  */
 export class Oracle implements StoreWitness {
   readonly coverage = new Coverage();
+  readonly findings = new Findings();
   readonly writes = new ApiWrites();
   readonly cases: WorkflowCase[] = [];
   /** The first promise that was broken. */
   violation: Violation | undefined;
-  /** Times that Redis forgot something: what stood before may be said again, and messages may be sent again. */
-  losses = 0;
-  /** When a queue first had no room. From then on, tasks that were due may have been held back. */
-  firstFullAtMs = Infinity;
-  /** By task id: the losses when its message was last put into an outbox. */
+  /** Times that the Redis of the queues lost data. */
+  brokerLosses = 0;
+  /** By task id: the losses of its run when its message was last put into an outbox. */
   readonly #lossesWhenMade = new Map<string, number>();
   readonly #byRun48 = new Map<string, WorkflowCase>();
   readonly #keys = new Map<string, RunKey>();
   readonly #fences = new Map<number, number>();
   /** Who took the fence of a shard last. */
   readonly #takers = new Map<number, string>();
-  /** Who took which shard since Redis last forgot something, as `operator-a/7`. */
-  readonly #takenSinceLoss = new Set<string>();
+  /** Who took which shard since Redis last forgot its fences, as `operator-a/7`. Undefined if it never did. */
+  #takenSinceLoss: Set<string> | undefined;
   readonly #sentIds = new Set<string>();
   readonly #claimedIds = new Set<string>();
   /** By queue: when workers took messages. */
   readonly #takenAtMs = new Map<string, number[]>(everyQueue.map((queue) => [queue, []]));
   /** By operator and run: since when it knows that nothing is to be sent. */
   readonly #suspended = new Map<string, number>();
-  readonly #turns = everyQueue.map((queue) => new TurnJudge(queue, this.coverage));
+  readonly #turns = everyQueue.map((queue) => new TurnJudge(queue, this));
   readonly #surroundings: OracleSurroundings;
   #changes = 0;
 
@@ -88,25 +89,31 @@ export class Oracle implements StoreWitness {
     this.cases.push(workflow);
   }
 
-  /** Data is gone: fences may fall back with it. */
-  lost(): void {
-    this.losses += 1;
+  /** The Redis of the runs lost data: of every run that has begun, and perhaps its fences. */
+  homeLostData(): void {
+    for (const uid of this.#keys.keys()) this.runLostData(uid);
     this.#fences.clear();
     this.#takers.clear();
-    this.#takenSinceLoss.clear();
+    this.#takenSinceLoss = new Set();
   }
 
-  get hasLostData(): boolean {
-    return this.losses > 0;
+  runLostData(uid: string): void {
+    this.cases.find((each) => each.uid === uid)?.noteLoss();
   }
 
   caseOf(run48: string): WorkflowCase | undefined {
     return this.#byRun48.get(run48);
   }
 
-  began({ uid, run48 }: RunKey): void {
+  began(uid: string, answer: BeginAnswer): void {
     const found = this.cases.find((each) => each.uid === uid);
     if (found === undefined) return;
+    if (!answer.ok) {
+      found.wasMissed ||= answer.refusal === 'HeadMissing';
+      return;
+    }
+    const { run48 } = answer.run;
+    found.stored ??= answer.stored;
     found.begunAtMs = Math.min(found.begunAtMs, this.#surroundings.nowMs());
     this.#byRun48.set(run48, found);
     this.#keys.set(uid, { uid, run48 });
@@ -117,8 +124,8 @@ export class Oracle implements StoreWitness {
     if (found === undefined) return;
     if (found.stored !== undefined && stageOf(found, found.stored) === 'Ended') found.endedBeforeLoss = found.stored;
     // A second leader replaces what the first has written back, and with it all that was computed again since.
-    if (found.lossesWhenRestored === this.losses) found.sentBeforeReplaced = found.sent.length;
-    found.lossesWhenRestored = this.losses;
+    if (found.lossesWhenRestored === found.losses) found.sentBeforeReplaced = found.sent.length;
+    found.lossesWhenRestored = found.losses;
     found.stored = after;
     for (const [at, text] of kept) if (typeof text === 'string') found.keptEver.set(at, text);
   }
@@ -129,7 +136,7 @@ export class Oracle implements StoreWitness {
 
   took(shard: number, fence: number, client: string): void {
     this.#takers.set(shard, client);
-    this.#takenSinceLoss.add(`${client}/${shard}`);
+    this.#takenSinceLoss?.add(`${client}/${shard}`);
     this.#check(() => {
       if (fence <= (this.#fences.get(shard) ?? 0)) throw new Violation('P9', `fence ${fence} was given out twice`);
       this.#fences.set(shard, fence);
@@ -145,7 +152,8 @@ export class Oracle implements StoreWitness {
     this.#check(() => this.#judge(change));
     for (const { dispatch } of change.answer.ok ? change.request.publishes : []) {
       if (dispatch.by !== 'Outbox') continue;
-      this.#lossesWhenMade.set(messageId(decodeOutboxEntry(dispatch.entry).message) ?? '', this.losses);
+      const losses = this.caseOf(change.run.run48)?.losses ?? 0;
+      this.#lossesWhenMade.set(messageId(decodeOutboxEntry(dispatch.entry).message) ?? '', losses);
     }
   }
 
@@ -172,11 +180,11 @@ export class Oracle implements StoreWitness {
     this.#byRun48.get(fields.run48)?.claims.push(this.#sentOf(fields, queue));
   }
 
-  #sentOf({ step, member, round, attempt }: TaskIdFields, queue: string): Sent {
-    const { nowMs, isCalm } = this.#surroundings;
-    const { losses } = this;
+  #sentOf({ run48, step, member, round, attempt }: TaskIdFields, queue: string): Sent {
+    const { nowMs, hasStruck } = this.#surroundings;
+    const losses = this.caseOf(run48)?.losses ?? 0;
     const place = { step, member, round, attempt, queue };
-    return { ...place, losses, change: this.#changes, atMs: nowMs(), isCalm: isCalm() };
+    return { ...place, losses, change: this.#changes, atMs: nowMs(), isHindered: hasStruck(hindering) };
   }
 
   /** A message reached a queue; `byScript`: in the same breath in which it was recorded. */
@@ -187,15 +195,15 @@ export class Oracle implements StoreWitness {
       this.#fail(new Violation('P3', `a message under ${id}, which is no id of ours`));
       return;
     }
-    if (byScript && this.#sentIds.has(id) && !this.hasLostData) {
-      this.#fail(new Violation('P3', `${id} was sent twice by the deciding script`));
-    }
-    this.#sentIds.add(id);
     const workflow = this.#byRun48.get(fields.run48);
+    this.hold('P3', !byScript || !this.#sentIds.has(id), () => `${id} was sent twice by the deciding script`, {
+      SentAgainAfterLoss: (workflow?.losses ?? 0) > 0,
+    });
+    this.#sentIds.add(id);
     if (workflow === undefined) return;
     workflow.sent.push({ ...this.#sentOf(fields, queue), lossesWhenMade: this.#lossesWhenMade.get(id) });
     if (queue === retryQueue) this.coverage.add(escalated, 'Sent');
-    if (!byScript && this.#surroundings.isExact()) this.#check(() => this.#judgeGivenUp(workflow, fields));
+    if (!byScript) this.#judgeGivenUp(workflow, fields);
   }
 
   /** What was taken back, or never left, does not reach a queue afterwards. */
@@ -203,10 +211,10 @@ export class Oracle implements StoreWitness {
     const { stored, plan, endedAtMs } = workflow;
     if (stored === undefined || stored.head.round !== round) return;
     const at = slotOf(plan, stored.maps, step, member);
-    const { nowMs, latencyMs } = this.#surroundings;
+    const { nowMs, latencyMs, hasStruck } = this.#surroundings;
     const afterMs = nowMs() - (hasEnded(slotStateAt(stored.slots, at)) ? (endedAtMs.get(at) ?? Infinity) : Infinity);
-    if (afterMs <= 2 * latencyMs) return;
-    throw new Violation('P6', `${step}/${member} reached its queue ${afterMs.toFixed(1)} ms after it had ended`);
+    const why = (): string => `${step}/${member} reached its queue ${afterMs.toFixed(1)} ms after it had ended`;
+    this.hold('P6', afterMs <= 2 * latencyMs, why, { WithdrawnTooLate: hasStruck(/^(?!BrokerAway)/) });
   }
 
   /** So many messages wait in a queue, operators may know of so many slots for it, and not of so many hand-backs. */
@@ -215,40 +223,48 @@ export class Oracle implements StoreWitness {
     count: number,
     { slots, handedBack }: Pick<WindowCircumstances, 'slots' | 'handedBack'>,
   ): void {
-    const { nowMs, isCalm } = this.#surroundings;
+    const { nowMs, hasStruck } = this.#surroundings;
     const runs = this.cases.length;
-    if (count >= Math.min(usualWindow(slots.least), usualWindow(slots.most)))
-      this.firstFullAtMs = Math.min(this.firstFullAtMs, nowMs());
-    if (count <= mostWaiting({ slots, takenLately: 0, handedBack, runs }) || !isCalm()) return;
-    // What is deleted takes up no room any more, and is taken back a moment later.
-    if (this.cases.some(({ deletedAtMs }) => deletedAtMs > nowMs() - paceMs)) return;
-    const takenLately = (this.#takenAtMs.get(queue) ?? []).filter((atMs) => atMs >= nowMs() - paceMs).length;
-    const most = mostWaiting({ slots, takenLately, handedBack, runs });
-    if (count > most) this.#fail(new Violation('P18', `${count} messages wait in queue ${queue}, and ${most} may`));
+    const sinceMs = nowMs() - paceMs;
+    const takenAtMs = this.#takenAtMs.get(queue) ?? [];
+    const takenLately = takenAtMs.length - 1 - takenAtMs.findLastIndex((atMs) => atMs < sinceMs);
+    const most = mostWaiting({ slots, takenLately, handedBack: 0, runs });
+    this.hold('P18', count <= most, () => `${count} messages wait in queue ${queue}, and ${most} may`, {
+      HandedBack: count > most && count <= most + handedBack,
+      // What is deleted takes up no room any more, and is taken back a moment later.
+      DeletedMessages: this.cases.some(({ deletedAtMs }) => deletedAtMs > sinceMs),
+      UnevenAfterFault: hasStruck(),
+    });
   }
 
   logged(fields: object, message: string): void {
-    this.#hides('P12', `a log line "${message}"`, () => textOf(fields) + message);
+    this.#hides(`a log line "${message}"`, () => textOf(fields) + message);
   }
 
   noted(note: EventNote): void {
-    this.#hides('P12', `an event ${note.reason}`, () => note.message);
+    this.#hides(`an event ${note.reason}`, () => note.message);
   }
 
   /** Something was written at the API server. */
   written(object: StoredObject, before: StoredObject | undefined, nowMs: number): void {
     this.writes.changed(object, before, nowMs);
-    if (object.kind === 'Event') this.#hides('P12', 'an event', () => stringifyJson(object));
+    if (object.kind === 'Event') this.#hides('an event', () => stringifyJson(object));
   }
 
   /** A status as it stands at the API server. */
   shown(workflow: WorkflowCase, status: { readonly [key: string]: unknown }, showsResults: boolean): void {
     const { result: _result, ...rest } = status;
+    workflow.checkpoint = status['checkpoint'] as string | undefined;
     const text = JSON.stringify(showsResults ? rest : status);
-    this.#hides('P12', `the status of ${workflow.key}`, () => text);
+    this.#hides(`the status of ${workflow.key}`, () => text);
     if (text.length > statusBytes) {
       this.#fail(new Violation('P11', `the status of ${workflow.key} weighs ${text.length} bytes`));
     }
+  }
+
+  /** `Findings.hold` for judges that must not throw into the product: the world ends after this happening. */
+  hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {
+    this.#check(() => this.findings.hold(promise, isKept, why, allowed));
   }
 
   fail(violation: Violation): void {
@@ -263,7 +279,7 @@ export class Oracle implements StoreWitness {
     }
     if (before === undefined || after === undefined) throw new Violation('P2', 'a run that is not there was changed');
     this.#judgeFence(run, request.fence, client);
-    same('P2', 'the revision', after.head.rev, before.head.rev + 1);
+    this.findings.holdTo('P2', () => same('P2', 'the revision', after.head.rev, before.head.rev + 1));
     const workflow = this.cases.find(({ uid }) => uid === run.uid);
     if (workflow !== undefined) this.#judgeOf(workflow, change, { before, after });
   }
@@ -271,14 +287,11 @@ export class Oracle implements StoreWitness {
   #judgeOf(workflow: WorkflowCase, { number, client, request }: Change, { before, after }: Runs): void {
     workflow.stored = after;
     workflow.noteKept(request);
-    if (before.head.cancelled !== '' && request.publishes.some(({ isCleanUp }) => !isCleanUp)) {
-      throw new Violation('P6', 'a task was sent after the cancel was recorded');
-    }
-    const { nowMs, isCalm, latencyMs } = this.#surroundings;
+    const { nowMs, hasStruck, latencyMs } = this.#surroundings;
     const suspendedAtMs = this.#suspended.get(`${client}/${workflow.uid}`);
-    const now = { nowMs: nowMs(), isCalm: isCalm(), latencyMs, suspendedAtMs };
-    judgeChange({ workflow, request, before, after, ...now });
-    if (now.isCalm) for (const turns of this.#turns) turns.took({ workflow, request, after, ...now });
+    const change = { workflow, request, after, nowMs: nowMs(), latencyMs };
+    judgeChange({ ...change, before, suspendedAtMs, hasStruck }, this.findings);
+    for (const turns of this.#turns) turns.took({ ...change, isCalm: !hasStruck() });
     if (!before.ledger.has(retryQueue) && after.ledger.has(retryQueue)) this.coverage.add(escalated, 'Held back');
     // A new round begins with slots of its own.
     if (request.newRound === undefined) this.#judgeSlots({ workflow, number }, before, after);
@@ -288,10 +301,11 @@ export class Oracle implements StoreWitness {
     const shard = Number.parseInt(run48.slice(0, 2), 16);
     const fence = this.#fences.get(shard) ?? 0;
     if (given < fence) throw new Violation('P9', `fence ${given} decided after ${fence} was taken`);
-    // A Redis that forgot its fences counts anew, and cannot tell a fence from before from one that it gave out since.
-    if (this.hasLostData && !this.#takenSinceLoss.has(`${client}/${shard}`)) return;
     const taker = this.#takers.get(shard) ?? client;
-    if (client !== taker) throw new Violation('P9', `${client} decided after ${taker} took over`);
+    this.findings.hold('P9', client === taker, () => `${client} decided after ${taker} took over`, {
+      // A Redis that forgot its fences counts anew, and cannot tell a fence from before from one that it gave out since.
+      FenceForgotten: this.#takenSinceLoss?.has(`${client}/${shard}`) === false,
+    });
   }
 
   #judgeSlots(
@@ -315,18 +329,18 @@ export class Oracle implements StoreWitness {
     }
   }
 
-  #noteAttempt({ again }: WorkflowCase, at: number, [was, is]: readonly [Slot, Slot]): void {
+  #noteAttempt({ again, stored }: WorkflowCase, at: number, [was, is]: readonly [Slot, Slot]): void {
     if (is.attempt < was.attempt) throw new Violation('P3', `step ${at}: its attempt went down`);
     if (is.attempt === was.attempt) return;
     const isLost = is.lost > was.lost;
     if (isLost) this.coverage.add(was.state, lostAttempt);
-    again.set(`${at}.${is.attempt}`, { atMs: this.#surroundings.nowMs(), isLost });
+    again.set(attemptKey(stored!.head.round, at, is.attempt), { atMs: this.#surroundings.nowMs(), isLost });
   }
 
-  #hides(promise: string, where: string, textOf: () => string): void {
-    this.#check(() => {
-      if (textOf().includes(canary)) throw new Violation(promise, `${where} tells of an argument or result`);
-    });
+  #hides(where: string, textOf: () => string): void {
+    this.#check(() =>
+      this.findings.hold('P12', !textOf().includes(canary), () => `${where} tells of an argument or result`),
+    );
   }
 
   #check(judge: () => void): void {

@@ -7,7 +7,9 @@ import { poolName } from '../pools/pool-objects.ts';
 import type { PoolSwarm } from '../pools/pool-swarm.ts';
 import type { LimitJudge } from './limit-judge.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { Violation } from './violation.ts';
+import type { Allowed } from './allowances.ts';
+import { hindering } from './hindering-faults.ts';
+import type { PromiseName } from './promises.ts';
 
 type Bounds = Pick<PoolSwarm, 'minReplicas' | 'maxReplicas'>;
 
@@ -46,12 +48,16 @@ const leastDelayMs = 1_000;
 /** Ups and downs of the number of pods within this time, and how many of them at most: two that lead at once may differ. */
 const windowMs = 1_000;
 const mostTurns = 8;
-/** Faults after which an operator may not know what pods do. Then it leaves them alone. */
-const blinding = /^(OperatorCrash|DepthsRefused|TakenUnknown|RedisRestart|RedisOutage)/;
+/**
+ * Faults that may come between the choice of an idle pod and its end. After a crash or a failed reading an operator knows
+ * that it cannot see what pods do, and leaves them alone.
+ */
+const stalling =
+  /^(OperatorPause|TwoLeaders|Api|Watch|Secret|DeploymentRefused|RequestLost|AnswerLost|Slow|Redis(?!Restart|Outage))/;
+/** An operator tells pods to rest only while it can read what they do. */
+const delayingPause = new RegExp(`${hindering.source}|^(DepthsRefused|TakenUnknown)`);
 /** A paused pool takes no tasks after so long. */
 const pausedWithinMs = 1_000;
-/** An operator that slept for 20 s wakes with what it knew. */
-const sleptMs = 25_000;
 
 /**
  * Holds what operators do with a pool to P7, P8 and P14: pods end only when they are idle or their time is over; their
@@ -93,7 +99,7 @@ export class PoolJudge {
   read(_by: Actor, reading: DepthReading): void {
     const { leases } = reading;
     const atMs = this.#nowMs;
-    this.#reads = this.#reads.filter((each) => each.atMs > atMs - freshMs - sleptMs);
+    this.#reads = this.#reads.filter((each) => each.atMs > atMs - freshMs);
     const queues = [...this.#limits.keys()].map((queue) => {
       const [waiting, held] = [reading.waiting.get(queue), reading.held.get(queue)];
       return [queue, { waiting, held, inFlight: inFlightOf(reading, queue) }] as const;
@@ -125,23 +131,32 @@ export class PoolJudge {
   /** One of its workers has just taken a task. */
   claimed(): void {
     const pausedForMs = this.#nowMs - this.#pausedAtMs;
-    const isKnown = pausedForMs > pausedWithinMs + 2 * this.#swarm.pollEveryMs;
-    if (!isKnown || this.#world.faults.struck.length > 0 || !this.#swarm.canRest) return;
-    this.#fail('P29', `a pod took a task ${pausedForMs} ms after the pool was paused`);
+    if (pausedForMs >= 0) this.#judgePause(pausedForMs);
+  }
+
+  #judgePause(claimedAfterMs: number): void {
+    const isKept = claimedAfterMs <= pausedWithinMs + 2 * this.#swarm.pollEveryMs;
+    this.#hold('P29', isKept, () => `a pod took a task ${claimedAfterMs} ms after the pool was paused`, {
+      OldWorkers: !this.#swarm.canRest,
+      LateAfterFault: this.#world.faults.hasStruck(delayingPause),
+    });
   }
 
   /** A worker that was asked to stop ends now, or is made to. */
   stops({ name, busy, afterMs }: { readonly name: string; readonly busy: number; readonly afterMs: number }): void {
+    if (busy === 0) return;
     // Sums of virtual time are off by a little.
-    if (busy === 0 || afterMs >= this.#swarm.drainMs - 1) return;
-    this.#fail('P7', `${name} was killed with ${busy} tasks ${afterMs} ms after it was asked to stop`);
+    const isKept = afterMs >= this.#swarm.drainMs - 1;
+    this.#hold('P7', isKept, () => `${name} was killed with ${busy} tasks ${afterMs} ms after it was asked to stop`);
   }
 
   /** A pod is asked to go since there are more than are wanted: then it has nothing to do, unless it was too many anyway. */
   asksToGo({ name, busy }: { readonly name: string; readonly busy: number }): void {
-    const isUndisturbed = this.#world.faults.struck.every(({ key }) => blinding.test(key)) && this.#swarm.canRest;
-    if (busy === 0 || !isUndisturbed || this.#hasNewBounds()) return;
-    this.#fail('P7', `${name} was asked to go with ${busy} tasks, since fewer pods are wanted`);
+    this.#hold('P7', busy === 0, () => `${name} was asked to go with ${busy} tasks, since fewer pods are wanted`, {
+      PoolEdited: this.#hasNewBounds(),
+      OldWorkers: !this.#swarm.canRest,
+      BusyPodAfterFault: this.#world.faults.hasStruck(stalling),
+    });
   }
 
   /** When depths were last read wholly. */
@@ -205,6 +220,8 @@ export class PoolJudge {
       this.#pausedAtMs = this.#nowMs;
       const isBusy = (this.#reads.at(-1)?.busy ?? 0) > 0;
       this.#world.oracle.coverage.add('Pool', isBusy ? 'Paused while busy' : 'Paused');
+      // Pods that keep the promise take nothing, so the check counts from the pause on.
+      if ((this.#replicas ?? 0) > 0) this.#judgePause(0);
     }
     if (isPaused || !wasPaused) return;
     this.#pausedAtMs = Infinity;
@@ -224,8 +241,8 @@ export class PoolJudge {
     if (was !== undefined) this.#judgeTurns(Math.sign(is - was));
     this.#world.timeline.tell(poolName, () => `${was ?? 'no'} replicas become ${is}`);
     this.#judgeBounds(was ?? 0, is);
-    if (was === undefined || this.#hasNewBounds()) return;
-    if (is > was) this.#raisedAtMs = this.#nowMs;
+    if (was === undefined) return;
+    if (is > was && !this.#hasNewBounds()) this.#raisedAtMs = this.#nowMs;
     if (is > was) this.#judgeIncrease(was, is);
     this.#judgeKnowledge(was, is);
     if (is < was) this.#judgeDecrease(was, is);
@@ -234,9 +251,10 @@ export class PoolJudge {
   #judgeKnowledge(was: number, is: number): void {
     // Into its bounds a pool goes whatever its work.
     const isIntoBounds = was < this.#latestBounds.minReplicas && is === this.#latestBounds.minReplicas;
-    if (isIntoBounds || this.#mayBePaused || this.#freshReads().length > 0) return;
-    const why = `although no depth was known for ${this.#freshMs} ms`;
-    this.#fail('P14', `the number of pods went from ${was} to ${is} ${why}`);
+    if (isIntoBounds) return;
+    const why = (): string =>
+      `the number of pods went from ${was} to ${is} although no depth was known for ${freshMs} ms`;
+    this.#holdToRead(() => true, why, { PoolEdited: this.#isEdited });
   }
 
   /** Waiting, held back or at workers: the most that operators may have read, if nothing is broken. */
@@ -252,39 +270,47 @@ export class PoolJudge {
 
   /** P28: pods come for tasks that may begin soon, and for no others. */
   #judgeIncrease(was: number, is: number): void {
-    if (this.#world.faults.struck.length > 0) return;
     const { concurrency, tasksPerSlot } = this.#swarm;
-    const tasks = this.#readsOfLate.map(({ queues, isAsked }) => {
-      const soon = [...queues].map(([name, queue]) =>
-        this.#limits.get(name)!.mostSoon({ all: allOf(queue), inFlight: queue.inFlight ?? 0 }),
-      );
-      return Math.max(
-        Number(isAsked),
-        soon.reduce((sum, each) => sum + each, 0),
-      );
-    });
+    const tasks = this.#readsOfLate.map(({ queues }) =>
+      [...queues]
+        .map(([name, queue]) => this.#limits.get(name)!.mostSoon({ all: allOf(queue), inFlight: queue.inFlight ?? 0 }))
+        .reduce((sum, each) => sum + each, 0),
+    );
     const most = Math.max(this.#latestBounds.minReplicas, Math.ceil(Math.max(...tasks) / (concurrency * tasksPerSlot)));
-    if (is <= most) return;
-    this.#fail('P28', `the number of pods went from ${was} to ${is}, and ${most} suffice for all that may begin soon`);
+    const why = (): string =>
+      `the number of pods went from ${was} to ${is}, and ${most} suffice for all that may begin soon`;
+    this.#hold('P28', is <= most, why, {
+      PodForUnknownTask: is === 1 && this.#readsOfLate.some(({ isAsked }) => isAsked),
+      PoolEdited: this.#hasNewBounds(),
+      UnevenAfterFault: this.#world.faults.hasStruck(),
+    });
   }
 
   #judgeTurns(direction: number): void {
-    // While operators may take different bounds for those that hold, each brings the pool into its own.
-    if (direction === this.#direction || this.#hasNewBounds() || this.#mayBePaused) return;
+    if (direction === this.#direction) return;
     this.#direction = direction;
     this.#turns = [...this.#turns.filter((atMs) => atMs > this.#nowMs - windowMs), this.#nowMs];
-    if (this.#turns.length <= mostTurns) return;
-    this.#fail('P8', `the number of pods turned ${this.#turns.length} times within ${windowMs} ms`);
+    const { length } = this.#turns;
+    this.#hold('P8', length <= mostTurns, () => `the number of pods turned ${length} times within ${windowMs} ms`, {
+      // While operators may take different bounds for those that hold, each brings the pool into its own.
+      PoolEdited: this.#isEdited,
+    });
   }
 
   /** Within the bounds of the spec, or of one that an operator may still take for it. */
   #judgeBounds(was: number, is: number): void {
-    const least = this.#mayBePaused ? 0 : Math.min(...this.#boundsOfLate.map(({ minReplicas }) => minReplicas));
-    const most = Math.max(...this.#boundsOfLate.map(({ maxReplicas }) => maxReplicas));
     // While its connection is being opened a pool is not raised, but it is never lowered below its least.
-    const isBelow = is < least && was > is;
-    if (is <= most && !isBelow) return;
-    this.#fail('P8', `the number of pods went from ${was} to ${is}, and the bounds are ${least} and ${most}`);
+    const isWithin = (least: number, most: number): boolean => is <= most && (is >= least || is >= was);
+    const { minReplicas: least, maxReplicas: most } = this.#latestBounds;
+    const leastOfLate = this.#mayBePaused ? 0 : Math.min(...this.#boundsOfLate.map(({ minReplicas }) => minReplicas));
+    const mostOfLate = Math.max(...this.#boundsOfLate.map(({ maxReplicas }) => maxReplicas));
+    const why = (): string => `the number of pods went from ${was} to ${is}, and the bounds are ${least} and ${most}`;
+    this.#hold('P8', isWithin(least, most), why, { PoolEdited: this.#isEdited && isWithin(leastOfLate, mostOfLate) });
+  }
+
+  /** Some operator may take it to be paused, or go by other bounds than before. */
+  get #isEdited(): boolean {
+    return this.#hasNewBounds() || this.#mayBePaused;
   }
 
   /** Bounds hold until every operator may be expected to know the next. */
@@ -297,29 +323,22 @@ export class PoolJudge {
     return this.#bounds.length > 1 && this.#bounds.at(-1)!.atMs > this.#nowMs - this.#boundsMs;
   }
 
-  /** Pods that were wanted are kept for the delay, whoever leads; two that lead at once may differ about it. */
+  /** Pods that were wanted are kept for the delay, whoever leads. */
   #judgeDecrease(was: number, is: number): void {
-    if (this.#mayBePaused) return;
-    this.#judgeLast(is);
-    const scaleDownDelayMs = Math.max(leastDelayMs, this.#swarm.scaleDownDelayMs);
+    const allowed = { PoolEdited: this.#isEdited };
+    const delayMs = Math.max(leastDelayMs, this.#swarm.scaleDownDelayMs);
     const afterMs = this.#nowMs - this.#raisedAtMs;
+    const why = (): string =>
+      `the number of pods went from ${was} to ${is} ${afterMs} ms after it was raised, and scaleDownDelay is ${delayMs} ms`;
     // Clocks of virtual time are exact, sums of them are not.
-    if (afterMs >= scaleDownDelayMs - 1 || this.#mayTwoLead()) return;
-    const why = `${afterMs} ms after it was raised, and scaleDownDelay is ${scaleDownDelayMs} ms`;
-    this.#fail('P8', `the number of pods went from ${was} to ${is} ${why}`);
-  }
-
-  /** One pod stays for a while after the last task. */
-  #judgeLast(is: number): void {
+    this.#hold('P8', afterMs >= delayMs - 1, why, allowed);
+    if (is > 0) return;
+    // One pod stays for a while after the last task.
     const idleMs = this.#nowMs - this.#workedAtMs;
     const { idleTimeoutMs } = this.#swarm;
-    if (is > 0 || idleMs >= idleTimeoutMs - 1 || this.#mayTwoLead()) return;
-    this.#fail('P8', `the last pod went ${idleMs} ms after the last task, and idleTimeout is ${idleTimeoutMs} ms`);
-  }
-
-  #mayTwoLead(): boolean {
-    const two = ['OperatorPause', 'TwoLeaders'];
-    return this.#world.faults.struck.some(({ key }) => two.some((kind) => key.startsWith(kind)));
+    const whyLast = (): string =>
+      `the last pod went ${idleMs} ms after the last task, and idleTimeout is ${idleTimeoutMs} ms`;
+    this.#hold('P8', idleMs >= idleTimeoutMs - 1, whyLast, allowed);
   }
 
   #judgeQueue(queue: string, status: TaskQueueStatus | undefined): void {
@@ -329,8 +348,9 @@ export class PoolJudge {
     if (JSON.stringify(before) === JSON.stringify(status)) return;
     for (const name of ['waiting', 'held', 'inFlight'] as const) {
       const shown = status[name];
-      if (shown === undefined || this.#freshReads().some(({ queues }) => queues.get(queue)?.[name] === shown)) continue;
-      this.#fail('P14', `status.${name} of queue ${queue} is shown as ${shown}, which nobody has read of late`);
+      if (shown === undefined) continue;
+      const why = (): string => `status.${name} of queue ${queue} is shown as ${shown}, which nobody has read of late`;
+      this.#holdToRead(({ queues }) => queues.get(queue)?.[name] === shown, why);
     }
   }
 
@@ -342,14 +362,14 @@ export class PoolJudge {
       this.#world.timeline.tell(poolName, () => `decided ${decision}`);
     if (status?.slots === undefined || JSON.stringify(before) === JSON.stringify(status)) return;
     const { busy, free } = status.slots;
-    const isRead = this.#freshReads().some((read) => read.busy >= busy && read.slots >= busy + free);
-    if (!isRead)
-      this.#fail('P14', `status.slots of the pool shows ${busy} busy and ${free} free, which nobody has read`);
+    const why = (): string => `status.slots of the pool shows ${busy} busy and ${free} free, which nobody has read`;
+    this.#holdToRead((read) => read.busy >= busy && read.slots >= busy + free, why);
   }
 
-  #freshReads(): readonly Read[] {
-    const since = this.#nowMs - this.#freshMs;
-    return this.#reads.filter(({ atMs }) => atMs >= since);
+  /** P14: a recent reading says so. */
+  #holdToRead(says: (read: Read) => boolean, why: () => string, allowed: Allowed<'P14'> = {}): void {
+    const ageMs = this.#nowMs - (this.#reads.findLast(says)?.atMs ?? -Infinity);
+    this.#hold('P14', ageMs <= freshMs, why, allowed);
   }
 
   /**
@@ -357,15 +377,11 @@ export class PoolJudge {
    * go only after it was read that they take nothing more.
    */
   get #boundsMs(): number {
-    return this.#world.faults.struck.length === 0 ? 1_000 + 2 * this.#swarm.pollEveryMs : 200_000;
+    return this.#world.faults.hasStruck() ? 200_000 : 1_000 + 2 * this.#swarm.pollEveryMs;
   }
 
-  get #freshMs(): number {
-    return freshMs + (this.#mayTwoLead() ? sleptMs : 0);
-  }
-
-  #fail(promise: string, what: string): void {
-    this.#world.oracle.fail(new Violation(promise, `${poolName}: ${what}`));
+  #hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {
+    this.#world.oracle.hold(promise, isKept, () => `${poolName}: ${why()}`, allowed);
   }
 }
 

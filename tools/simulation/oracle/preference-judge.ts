@@ -1,7 +1,6 @@
 import type { PoolSwarm } from '../pools/pool-swarm.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { PoolJudge } from './pool-judge.ts';
-import { Violation } from './violation.ts';
 
 /** P30: the pool that comes second gets pods only for what is too much for the first. */
 export class PreferenceJudge {
@@ -10,7 +9,8 @@ export class PreferenceJudge {
   readonly #judge: PoolJudge;
   /** The name of the pool that comes second. */
   readonly #second: string;
-  #replicas = 0;
+  /** By the name of a pool. */
+  readonly #replicas = new Map<string, number>();
 
   constructor(world: Surroundings, { swarm, judge, second }: { swarm: PoolSwarm; judge: PoolJudge; second: string }) {
     this.#world = world;
@@ -21,18 +21,21 @@ export class PreferenceJudge {
 
   /** A Deployment was written. */
   changed(name: string, is: number): void {
-    if (name !== this.#second) return;
-    const was = this.#replicas;
-    this.#replicas = is;
-    // Its author may have asked for pods, or for fewer of the first pool.
-    const isOfAuthor = this.#swarm.edits > 0 || this.#swarm.pause !== undefined || this.#swarm.minReplicas > 0;
-    if (is <= was || isOfAuthor || this.#world.faults.struck.length > 0) return;
-    const { maxReplicas, concurrency, tasksPerSlot } = this.#swarm;
+    if (this.#second === '') return;
+    const was = this.#replicas.get(name) ?? 0;
+    this.#replicas.set(name, is);
+    const { minReplicas, maxReplicas, concurrency, tasksPerSlot, edits, pause } = this.#swarm;
+    // Pods up to `minReplicas` come whatever the work is.
+    if (is <= Math.max(was, minReplicas)) return;
     const most = maxReplicas * concurrency * tasksPerSlot;
     const tasks = this.#judge.mostTasksOfLate;
-    this.#world.oracle.coverage.add('Pool', 'Leaves work to the next');
-    if (tasks > most) return;
+    const isSecond = name === this.#second;
+    if (isSecond) this.#world.oracle.coverage.add('Pool', 'Leaves work to the next');
     const why = `though the pool that is preferred can do ${most} tasks, and there are ${tasks}`;
-    this.#world.oracle.fail(new Violation('P30', `${name} went from ${was} to ${is} pods, ${why}`));
+    this.#world.oracle.hold('P30', !isSecond || tasks > most, () => `${name} went from ${was} to ${is} pods, ${why}`, {
+      // Its author may have asked for pods, or for fewer of the first pool.
+      PoolEdited: edits > 0 || pause !== undefined,
+      UnevenAfterFault: this.#world.faults.hasStruck(),
+    });
   }
 }

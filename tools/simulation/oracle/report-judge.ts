@@ -1,13 +1,13 @@
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { Violation } from './violation.ts';
+import { hindering } from './hindering-faults.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 /** From when it is due until it stands at the API server. */
 const writtenMs = 2_000;
 
-/** P22: what running tasks report of themselves stands in status within 30 s, while nothing is broken. */
+/** P22: what running tasks report of themselves stands in status within 30 s. */
 export class ReportJudge {
   readonly #world: Surroundings;
   /** By the UID of a Workflow: when one of its tasks told something first since that many writes of its status. */
@@ -19,17 +19,23 @@ export class ReportJudge {
 
   /** Before the tasks under these ids tell something new. */
   look(ids: readonly string[]): void {
-    const { oracle, faults, timeline } = this.#world;
+    const { oracle, timeline } = this.#world;
     const reporting = new Set(ids.flatMap((id) => this.#workflowOf(id) ?? []));
     for (const workflow of oracle.cases) {
-      const { uid, key } = workflow;
+      const { uid } = workflow;
       const writes = oracle.writes.of(uid)?.statuses ?? 0;
       const known = this.#unshown.get(uid);
       if (!reporting.has(workflow)) this.#unshown.delete(uid);
       else if (known?.writes !== writes) this.#unshown.set(uid, { writes, sinceMs: timeline.nowMs });
-      else if (timeline.nowMs - known.sinceMs > limits.reportSeconds * 1_000 + writtenMs && faults.struck.length === 0)
-        oracle.fail(new Violation('P22', `${key}: what its tasks told at ${known.sinceMs} ms is not shown yet`));
+      else this.#judge(workflow, known.sinceMs);
     }
+  }
+
+  #judge({ key }: WorkflowCase, sinceMs: number): void {
+    const { oracle, faults, timeline } = this.#world;
+    const isKept = timeline.nowMs - sinceMs <= limits.reportSeconds * 1_000 + writtenMs;
+    const why = (): string => `${key}: what its tasks told at ${sinceMs} ms is not shown yet`;
+    oracle.hold('P22', isKept, why, { LateAfterFault: faults.hasStruck(hindering) });
   }
 
   /** Of handlers only their state is shown. */

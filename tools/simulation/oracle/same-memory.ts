@@ -1,12 +1,19 @@
+import type { Allowed } from './allowances.ts';
 import type { EndedRun } from './ended-run.ts';
 import type { Execution, Sent } from './workflow-case.ts';
 
-/** What was made before Redis forgot something may tell of values that are forgotten and were made again. */
-export function isOfThisMemory(each: Execution, { workflow, losses }: EndedRun): boolean {
-  if (losses === 0) return true;
-  const isLatest = (sent: Sent, at: number): boolean =>
-    at >= workflow.sentBeforeReplaced && (sent.lossesWhenMade ?? sent.losses) === losses;
-  return workflow.sent.every((sent, at) => !isSameAttempt(sent, each) || isLatest(sent, at));
+/** A message that was made before Redis lost data, or before a second leader replaced the run, may have values that were made again since. */
+export function earlierMemoryOf(each: Execution, { workflow, losses }: EndedRun): Allowed<'P4'> {
+  if (losses === 0) return {};
+  const { sent, sentBeforeReplaced } = workflow;
+  return {
+    EarlierValues: sent.some((one) => isSameAttempt(one, each) && (one.lossesWhenMade ?? one.losses) !== losses),
+    RestoredTwice: sent.some((one, at) => at < sentBeforeReplaced && isSameAttempt(one, each)),
+  };
+}
+
+export function isOfThisMemory(each: Execution, ended: EndedRun): boolean {
+  return !Object.values(earlierMemoryOf(each, ended)).includes(true);
 }
 
 function isSameAttempt(one: Sent, other: Execution): boolean {

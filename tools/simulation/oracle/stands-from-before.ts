@@ -1,24 +1,47 @@
 import type { Plan } from '#core/canvas/plan.ts';
 import { hasEnded, type SlotState } from '#core/workflow/state/slots.ts';
+import type { Allowed } from './allowances.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
+import type { Sent } from './workflow-case.ts';
 
-/** Whether an element may have run although the canvas, as its tasks are recorded now, would have skipped it. */
-export function standsFromBefore(ended: EndedRun, step: number, member: number): boolean {
-  return isHandlerFromBefore(ended, step, member) || followsForgottenSuccess(ended, step);
+/** Why an element may have run although the canvas, as its tasks are recorded now, would have skipped it. */
+export function standsFromBefore(
+  ended: EndedRun,
+  step: number,
+  member: number,
+): Required<Pick<Allowed<'P5'>, 'HandlerStands' | 'StepStands' | 'NewRound'>> {
+  return {
+    NewRound: isHandlerOfEarlierRound(ended, step, member),
+    HandlerStands: isHandlerFromBefore(ended, step, member),
+    StepStands: followsForgottenSuccess(ended, step),
+  };
+}
+
+/** In a cancelled run an empty element succeeds and its handlers run. When the run is retried, its condition is asked. */
+function isHandlerOfEarlierRound(
+  { workflow: { plan, sent }, stored }: EndedRun,
+  step: number,
+  member: number,
+): boolean {
+  const isEarlier = (each: Sent): boolean =>
+    each.step === step && each.member === member && each.round < stored.head.round;
+  return stored.head.round > 0 && isHandler(plan.steps[step]!.role) && sent.some(isEarlier);
+}
+
+function isHandler(role: string): boolean {
+  return role === 'Link' || role === 'LinkError';
 }
 
 /**
  * A handler that was sent before Redis forgot how its element had ended, and whose element then ran again, or was to and was
- * cancelled first: what it did is not undone, though its element may have ended otherwise since. The same holds for an
- * earlier round: in a cancelled run an empty element succeeds, and when the run is retried its condition is asked.
+ * cancelled first: what it did is not undone, though its element may have ended otherwise since.
  */
 function isHandlerFromBefore(ended: EndedRun, step: number, member: number): boolean {
-  const { workflow, losses, stored } = ended;
+  const { workflow, losses } = ended;
   const { plan, sent, executions } = workflow;
   const { role, parent, map } = plan.steps[step]!;
-  if (role !== 'Link' && role !== 'LinkError') return false;
+  if (losses === 0 || !isHandler(role)) return false;
   const own = sent.filter((each) => each.step === step && each.member === member);
-  if (losses === 0) return own.some(({ round }) => round < stored.head.round);
   const isOfElement = (each: { readonly step: number; readonly member: number }): boolean =>
     isWithin(plan, each.step, parent) && (plan.steps[each.step]!.map !== map || each.member === member);
   const ofElement = sent.filter(isOfElement);

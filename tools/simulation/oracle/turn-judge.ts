@@ -3,21 +3,25 @@ import type { Destination } from '#core/workflow/state/destination.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import { decodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
 import { usualPriority } from '#operator/runs/window/window.ts';
-import { Violation } from './violation.ts';
+import type { Allowed } from './allowances.ts';
 import type { Coverage } from './coverage.ts';
+import type { Findings } from './findings.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
-/** One change of a run of which some may be held back, while nothing is broken. */
+/** One change of a run of which some may be held back. */
 export interface TurnTaken {
   readonly workflow: WorkflowCase;
   readonly request: AdvanceRequest;
   readonly after: StoredRun;
   readonly nowMs: number;
   readonly latencyMs: number;
+  /** Nothing was broken so far. */
+  readonly isCalm: boolean;
 }
 
 interface TurnInQueue extends TurnTaken {
   readonly queue: string;
+  readonly findings: Findings;
 }
 
 /** A stretch of time in which something of both runs is held back. */
@@ -48,12 +52,14 @@ const mostCalls = 4;
 export class TurnJudge {
   readonly #queue: string;
   readonly #coverage: Coverage;
+  readonly #findings: Findings;
   readonly #waiting = new Map<string, WorkflowCase>();
   readonly #stretches = new Map<string, Stretch>();
 
-  constructor(queue: string, coverage: Coverage) {
+  constructor(queue: string, { coverage, findings }: { readonly coverage: Coverage; readonly findings: Findings }) {
     this.#queue = queue;
     this.#coverage = coverage;
+    this.#findings = findings;
   }
 
   /** Throws the `Violation`. */
@@ -63,11 +69,11 @@ export class TurnJudge {
     const { workflow } = taken;
     for (const other of this.#waiting.values()) {
       const stretch = other === workflow || other.isDeleted ? undefined : this.#stretches.get(pairOf(workflow, other));
-      if (stretch !== undefined) judgeTurn({ ...taken, queue: this.#queue }, other, stretch);
+      if (stretch !== undefined) judgeTurn({ ...taken, queue: this.#queue, findings: this.#findings }, other, stretch);
     }
   }
 
-  #note({ workflow, after, nowMs }: TurnTaken): void {
+  #note({ workflow, after, nowMs, isCalm }: TurnTaken): void {
     if (!isHeld(workflow, after, this.#queue)) {
       this.#waiting.delete(workflow.uid);
       for (const other of this.#waiting.values()) this.#stretches.delete(pairOf(workflow, other));
@@ -82,15 +88,15 @@ export class TurnJudge {
         expired: new Map(),
       });
       const isAlike = priorityOf(workflow) === priorityOf(other);
-      this.#coverage.add('Held back', isAlike ? 'Beside one as urgent' : 'Beside a more urgent one');
+      if (isCalm) this.#coverage.add('Held back', isAlike ? 'Beside one as urgent' : 'Beside a more urgent one');
     }
     this.#waiting.set(workflow.uid, workflow);
   }
 }
 
 /** Something of it waits for nothing but a place in the queue. */
-function isHeld({ isDeleted, wasSuspended }: WorkflowCase, { ledger, head }: StoredRun, queue: string): boolean {
-  return !isDeleted && !wasSuspended && head.cancelled === '' && ledger.has(queue);
+function isHeld({ isDeleted }: WorkflowCase, { ledger, head }: StoredRun, queue: string): boolean {
+  return !isDeleted && head.cancelled === '' && ledger.has(queue);
 }
 
 function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): void {
@@ -99,29 +105,27 @@ function judgeTurn(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): v
   const publishes = request.publishes.filter((each) => !each.isCleanUp && queueOf(each) === queue);
   const count = publishes.length;
   sent.set(workflow.uid, (sent.get(workflow.uid) ?? 0) + count);
-  const so = (sent.get(workflow.uid) ?? 0) - expiredIn(stretch, taken);
+  noteExpired(stretch, taken);
   for (const { at } of publishes) stretch.sentAtMs.set(`${workflow.uid} ${at}`, taken.nowMs);
   const urgency = priorityOf(workflow) - priorityOf(other);
-  if (urgency === 0) judgeAlike(taken, other, so - (sent.get(other.uid) ?? 0));
+  if (urgency === 0) judgeAlike(taken, other, stretch);
   else if (urgency > 0) judgeUrgent(taken, other, stretch);
   else if (count > 0 && taken.nowMs > stretch.sinceMs + keptForMs + mostCalls * taken.latencyMs) {
     stretch.outOfTurnAtMs ??= taken.nowMs;
   }
 }
 
-/** Notes the messages that this change records as expired at once. Returns how many of the run did so in the stretch. */
-function expiredIn(
+/** Notes the messages that this change records as expired at once. */
+function noteExpired(
   { sentAtMs, expired }: Stretch,
   { workflow: { uid }, request, nowMs, latencyMs }: TurnTaken,
-): number {
+): void {
   const sinceMs = nowMs - tickMs - mostCalls * latencyMs;
   const atOnce = request.records.filter(
     ({ at, keep }) =>
       keep?.includes('"exc_type":"Expired"') === true && (sentAtMs.get(`${uid} ${at}`) ?? -Infinity) >= sinceMs,
   );
-  const count = (expired.get(uid) ?? 0) + atOnce.length;
-  expired.set(uid, count);
-  return count;
+  expired.set(uid, (expired.get(uid) ?? 0) + atOnce.length);
 }
 
 function queueOf({ dispatch }: AdvanceRequest['publishes'][number]): string {
@@ -129,18 +133,32 @@ function queueOf({ dispatch }: AdvanceRequest['publishes'][number]): string {
   return (destination as Destination).queue;
 }
 
-function judgeAlike({ workflow }: TurnTaken, other: WorkflowCase, ahead: number): void {
-  if (ahead <= mostAhead) return;
-  const why = 'while tasks of both are held back, which are as urgent';
-  throw new Violation('P19', `${workflow.key} is ${ahead} messages ahead of ${other.key} ${why}`);
+function judgeAlike(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): void {
+  const { workflow, findings } = taken;
+  const ahead = (stretch.sent.get(workflow.uid) ?? 0) - (stretch.sent.get(other.uid) ?? 0);
+  const expired = stretch.expired.get(workflow.uid) ?? 0;
+  const why = (): string =>
+    `${workflow.key} is ${ahead} messages ahead of ${other.key} while tasks of both are held back, which are as urgent`;
+  findings.hold('P19', ahead <= mostAhead, why, {
+    ExpiredAtOnce: ahead > mostAhead && ahead - expired <= mostAhead,
+    ...allowedIn(taken, other, stretch),
+  });
 }
 
 /** There may have been room for all of the more urgent one and some of the other: then nothing of the first waits any more. */
-function judgeUrgent({ workflow, nowMs, latencyMs }: TurnTaken, other: WorkflowCase, { outOfTurnAtMs }: Stretch): void {
-  const afterMs = nowMs - (outOfTurnAtMs ?? Infinity);
-  if (afterMs <= mostCalls * latencyMs) return;
-  const why = `and ${afterMs.toFixed(1)} ms later tasks of ${workflow.key} are held back, which are more urgent`;
-  throw new Violation('P19', `tasks of ${other.key} were sent ${why}`);
+function judgeUrgent(taken: TurnInQueue, other: WorkflowCase, stretch: Stretch): void {
+  const { workflow, nowMs, latencyMs, findings } = taken;
+  const afterMs = nowMs - (stretch.outOfTurnAtMs ?? Infinity);
+  const why = (): string =>
+    `tasks of ${other.key} were sent and ${afterMs.toFixed(1)} ms later tasks of ${workflow.key} are held back, which are more urgent`;
+  findings.hold('P19', afterMs <= mostCalls * latencyMs, why, allowedIn(taken, other, stretch));
+}
+
+function allowedIn({ workflow, isCalm }: TurnTaken, other: WorkflowCase, { sinceMs }: Stretch): Allowed<'P19'> {
+  return {
+    Suspended: Math.max(workflow.resumedAtMs, other.resumedAtMs) + keptForMs >= sinceMs,
+    UnevenAfterFault: !isCalm,
+  };
 }
 
 function priorityOf({ canvas }: WorkflowCase): number {

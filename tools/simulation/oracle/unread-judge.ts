@@ -1,7 +1,5 @@
-import type { FaultKind } from '../kernel/faults.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { Violation } from './violation.ts';
 
 export interface UnreadOptions {
   readonly lastReadAtMs: () => number;
@@ -14,10 +12,7 @@ const lookEveryMs = 5_000;
 const unreadMs = 20_000;
 
 /** With these a status may be late for reasons of its own. */
-const delaying: readonly FaultKind[] = [
-  ...(['RequestLost', 'AnswerLost', 'Slow', 'ApiConflict', 'ApiFails', 'ApiThrottles', 'ApiOutage'] as const),
-  ...(['WatchLag', 'WatchCut', 'WatchSilent', 'WatchExpired'] as const),
-];
+const delaying = /^(RequestLost|AnswerLost|Slow|Api(Conflict|Fails|Throttles|Outage)|Watch)/;
 
 /** P14 while nothing happens: numbers that nobody can read any more go from the statuses, where one operator leads in peace. */
 export class UnreadJudge {
@@ -49,9 +44,8 @@ export class UnreadJudge {
     this.#leader = leader;
     const unread = nowMs - Math.max(this.#sinceMs, this.#options.lastReadAtMs());
     if (leader === '' || unread < unreadMs) return;
-    if (faults.struck.some(({ key }) => delaying.some((kind) => key.startsWith(kind)))) return;
     const shown = this.#options.shown();
-    if (shown === '') return;
-    oracle.fail(new Violation('P14', `${shown} stands in a status, and nobody has read it for ${unread} ms`));
+    const why = (): string => `${shown} stands in a status, and nobody has read it for ${unread} ms`;
+    oracle.hold('P14', shown === '', why, { LateAfterFault: faults.hasStruck(delaying) });
   }
 }

@@ -1,6 +1,5 @@
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { Violation } from './violation.ts';
 
 /** Tasks that began in a queue while others had work, too. */
 interface Share {
@@ -36,13 +35,15 @@ export class WeightJudge {
   looks(): void {
     this.#open = [];
     const { broker } = this.#world.broker.data;
-    // Who died of a task is found out first, wherever it is.
-    if (this.#weights.size < 2 || broker.deaths.areOpen || !this.#areKnown()) return;
+    if (this.#weights.size < 2) return;
     const queues = [...this.#weights.keys()].filter((queue) => broker.traffic.mayStart(queue));
     const open = prioritySteps.map((step) =>
       queues.filter((queue) => broker.front(queueKey(queue, step)) !== undefined),
     );
-    this.#open = open.find(({ length }) => length > 0) ?? [];
+    const first = open.find(({ length }) => length > 0) ?? [];
+    // Who died of a task is found out first, wherever it is.
+    const allowed = { SuspectsFirst: broker.deaths.areOpen, WeightsUnknown: !this.#areKnown() };
+    if (first.length >= 2 && !this.#world.oracle.findings.excuses('P31', allowed)) this.#open = first;
   }
 
   /** It took a message; of several this is told for each. */
@@ -67,8 +68,8 @@ export class WeightJudge {
     const { began, expected, variance } = share;
     // Freedman's inequality: it holds at every moment, however often one looks.
     const most = certainty / 3 + Math.sqrt((certainty / 3) ** 2 + 2 * certainty * variance);
-    if (Math.abs(began - expected) <= most) return;
-    const why = `where its weight lets ${expected.toFixed(0)} begin`;
-    this.#world.oracle.fail(new Violation('P31', `${began} tasks of queue ${queue} began ${why}, beside other queues`));
+    const why = (): string =>
+      `${began} tasks of queue ${queue} began where its weight lets ${expected.toFixed(0)} begin, beside other queues`;
+    this.#world.oracle.hold('P31', Math.abs(began - expected) <= most, why);
   }
 }

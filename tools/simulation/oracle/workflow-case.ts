@@ -3,6 +3,8 @@ import { normalise } from '#core/canvas/normalise.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { parseJson, type JsonText } from '#core/base/json-text.ts';
 import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
+import { decodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
+import { slotStateAt } from '#core/workflow/state/slots.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { everyElement, tasksOf, type Canvas, type Element, type Task } from '../canvas/canvas.ts';
 import { usualQueue } from '../queues.ts';
@@ -46,14 +48,14 @@ export interface Sent {
   readonly queue: string;
   /** Which change of the run store sent it. */
   readonly change: number;
-  /** Times that Redis had forgotten something by then. */
+  /** Times that Redis had lost data of its run by then. */
   readonly losses: number;
   /** The same when it was put into an outbox, if it was. It may wait there while Redis forgets. */
   readonly lossesWhenMade?: number | undefined;
   /** Virtual time. */
   readonly atMs: number;
-  /** Nothing was broken until then. */
-  readonly isCalm: boolean;
+  /** An operator, or a server that it needs, had failed by then. */
+  readonly isHindered: boolean;
 }
 
 /** An attempt that made a further one due. */
@@ -61,6 +63,10 @@ export interface Again {
   readonly atMs: number;
   /** With its worker; else it failed. */
   readonly isLost: boolean;
+}
+
+export function attemptKey(round: number, slot: number, attempt: number): string {
+  return `${round}.${slot}.${attempt}`;
 }
 
 /** One Workflow that a user submitted, and all that was seen of it. */
@@ -78,14 +84,14 @@ export class WorkflowCase {
   readonly endedAt = new Map<number, number>();
   /** By slot: when that was, in virtual time. */
   readonly endedAtMs = new Map<number, number>();
-  /** By slot and attempt, as `3.1`: what made that attempt due. */
+  /** By `attemptKey`: what made that attempt due. */
   readonly again = new Map<string, Again>();
   /** By slot: the text that was recorded last, wherever it is now. */
   readonly keptEver = new Map<number, JsonText>();
   /** From its beginning. */
   deadlineMs: number | undefined;
-  /** Somebody asked that it be held. */
-  wasSuspended = false;
+  /** Until when it was suspended: Infinity while it is, and -Infinity if it never was. */
+  resumedAtMs = -Infinity;
   /** Where its tasks go. */
   queue = usualQueue;
   uid = '';
@@ -99,14 +105,22 @@ export class WorkflowCase {
   /** The generation of the spec that asked for it. */
   retriedAtGeneration = 0;
   /** What its status last said; undefined while it goes on. */
-  finished: { readonly state: string; readonly atMs: number } | undefined;
+  finished: { readonly state: string; readonly atMs: number; readonly losses: number } | undefined;
   /** Its run as it was last changed. */
   stored: StoredRun | undefined;
   /** The same when its end was shown. */
   storedAtEnd: StoredRun | undefined;
   /** The same when it had ended and was written back after a loss of data. */
   endedBeforeLoss: StoredRun | undefined;
-  /** Times that Redis had forgotten something when its run was last written back. */
+  /** Times that Redis lost data that may have been its run's. */
+  losses = 0;
+  /** The latest checkpoint in its status. */
+  checkpoint: string | undefined;
+  /** Slots of tasks that its status showed as succeeded when Redis lost data, and whose results nothing needs. */
+  readonly doneBeforeLoss = new Set<number>();
+  /** An operator looked for its run and found nothing. */
+  wasMissed = false;
+  /** `losses` when its run was last written back. */
   lossesWhenRestored: number | undefined;
   /** How many of `sent` there were when its run was written back a second time after one loss. */
   sentBeforeReplaced = 0;
@@ -125,6 +139,21 @@ export class WorkflowCase {
   noteKept({ records, publishes }: Pick<AdvanceRequest, 'records' | 'publishes'>): void {
     for (const { at } of [...records, ...publishes]) this.keptEver.delete(at);
     for (const { at, keep } of records) if (keep !== undefined) this.keptEver.set(at, keep);
+  }
+
+  noteLoss(): void {
+    this.losses += 1;
+    const slots = decodeCheckpoint(this.checkpoint ?? '', this.uid)?.slots ?? new Uint8Array();
+    // Members of maps are left out: they begin anew when their list is computed again.
+    for (const [at, step] of this.plan.steps.entries()) {
+      const isUnneeded = step.kind === 'Task' && step.map === -1 && !step.valueWanted;
+      if (isUnneeded && slotStateAt(slots, at) === 'Succeeded') this.doneBeforeLoss.add(at);
+    }
+  }
+
+  /** What made each attempt of a round due, from the second one up to `attempt`. */
+  causesOf({ round, attempt }: Pick<Sent, 'round' | 'attempt'>, slot: number): readonly (Again | undefined)[] {
+    return Array.from({ length: attempt }, (_, nth) => this.again.get(attemptKey(round, slot, nth + 1)));
   }
 
   get isDeleted(): boolean {

@@ -16,7 +16,7 @@ import { PreferenceJudge } from '../oracle/preference-judge.ts';
 import { UnreadJudge } from '../oracle/unread-judge.ts';
 import { Violation } from '../oracle/violation.ts';
 import { WeightJudge } from '../oracle/weight-judge.ts';
-import { usualQueue } from '../queues.ts';
+import { lateQueueMs, usualQueue } from '../queues.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { SimulatedCluster } from './cluster.ts';
@@ -131,7 +131,7 @@ export class PoolWorld implements PoolPorts {
   #createQueues(connection: string): void {
     const { swarm, timeline } = this.#world;
     const [first, ...changes] = this.#swarm.limits ?? [];
-    const createdAtMs = swarm.queueComesLate ? 3_000 : 0;
+    const createdAtMs = swarm.queueComesLate ? lateQueueMs : 0;
     timeline.at(createdAtMs, this.#author, 'creates the queue', () => {
       for (const [queue, weight] of this.#weights) {
         const limits = queue === usualQueue ? first?.limits : undefined;

@@ -103,8 +103,8 @@ export class FakeRedis implements Server {
     this.incarnation += 1;
   }
 
-  /** Comes back, with what is left. */
-  start(remains: Remains, lagMs = 0): void {
+  /** Comes back, with what is left. Returns whether anything was lost. */
+  start(remains: Remains, lagMs = 0): boolean {
     const sinceMs = this.#lostSince(remains, lagMs);
     const before = this.#log.length;
     this.#log = this.#log.filter(({ atMs }) => atMs < sinceMs);
@@ -115,6 +115,7 @@ export class FakeRedis implements Server {
       if (client.isDead) continue;
       this.#timeline.in(noticeMs, client, 'sees another server', onStarted);
     }
+    return this.#log.length < before;
   }
 
   #lostSince(remains: Remains, lagMs: number): number {

@@ -25,7 +25,8 @@ const reading: ReadonlySet<string> = new Set(['read', 'nowMs', 'revisions']);
 /** Sees every change of the store as it is made, where it is made. */
 export interface StoreWitness {
   took(shard: number, fence: number, client: string): void;
-  began(run: RunKey): void;
+  /** An operator asked for the run of this Workflow, to begin it or to take it up. */
+  began(uid: string, answer: BeginAnswer): void;
   /** A run was written back, and is stored as `after`. */
   restored(run: RunKey, request: RestoreRequest, after: StoredRun | undefined): void;
   /** A change is about to be made; answers its number. */
@@ -63,7 +64,7 @@ export function linkedRunStore(
     if (method === 'takeShard') witness.took(args[0] as number, answer as number, client.name);
     if (method === 'restore' && (answer as RestoreAnswer).ok)
       witness.restored(...(args as [RunKey, RestoreRequest]), after);
-    if (method === 'begin' && (answer as BeginAnswer).ok) witness.began((answer as BeginAnswer & { ok: true }).run);
+    if (method === 'begin') witness.began((args[0] as { readonly uid: string }).uid, answer as BeginAnswer);
     return detached(answer);
   };
   const store: Record<string, unknown> = { watchServer: (onChanged: () => void) => redis.watch(client, onChanged) };

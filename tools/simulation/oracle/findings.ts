@@ -1,0 +1,37 @@
+import type { AllowanceName, Allowed } from './allowances.ts';
+import type { PromiseName } from './promises.ts';
+import { Violation } from './violation.ts';
+
+/** Which promises the judges checked in one world, and which allowances they needed. Judges excuse nothing in another way. */
+export class Findings {
+  /** Promises with at least one check that no allowance could have excused. */
+  readonly checked = new Set<PromiseName>();
+  readonly uses = new Map<AllowanceName, number>();
+
+  /** Throws the `Violation` unless the promise is kept or an allowance applies. */
+  hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {
+    if (firstOf(allowed) === undefined) this.checked.add(promise);
+    if (!isKept && !this.excuses(promise, allowed)) throw new Violation(promise, why());
+  }
+
+  /** The same for a judge that throws its own `Violation`. */
+  holdTo<P extends PromiseName>(promise: P, judge: () => void, allowed: Allowed<P> = {}): void {
+    if (firstOf(allowed) === undefined) this.checked.add(promise);
+    try {
+      judge();
+    } catch (error) {
+      if (!(error instanceof Violation) || !this.excuses(promise, allowed)) throw error;
+    }
+  }
+
+  /** Whether an allowance applies, which then counts as used. For a judge that cannot say what should have happened. */
+  excuses<P extends PromiseName>(_promise: P, allowed: Allowed<P>): boolean {
+    const name = firstOf(allowed);
+    if (name !== undefined) this.uses.set(name, (this.uses.get(name) ?? 0) + 1);
+    return name !== undefined;
+  }
+}
+
+function firstOf(allowed: Partial<Record<AllowanceName, boolean>>): AllowanceName | undefined {
+  return (Object.keys(allowed) as AllowanceName[]).find((name) => allowed[name]);
+}

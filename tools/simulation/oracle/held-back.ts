@@ -1,0 +1,34 @@
+import { slotOf } from '#core/workflow/state/layout.ts';
+import type { Allowed } from './allowances.ts';
+import type { EndedRun } from './ended-run.ts';
+import { usualWindow } from './window-size.ts';
+import { attemptKey, type Sent, type WorkflowCase } from './workflow-case.ts';
+
+/**
+ * What may have held back a message that was sent late. A reason counts only if it lasted until `withinMs` before the
+ * message was sent.
+ */
+export function reasonsToHoldBack(ended: EndedRun, sent: Sent, withinMs: number): Allowed<'P32'> {
+  const { workflow, cases, queuesKnownAtMs } = ended;
+  const sinceMs = sent.atMs - withinMs;
+  // Places that were given out in the same moment count, although their messages arrive a little later.
+  const underWay = (of: WorkflowCase): readonly Sent[] =>
+    of.sent.filter((each) => each !== sent && each.atMs <= sent.atMs + withinMs && endMsOf(of, each) >= sinceMs);
+  return {
+    QueueUnknown: queuesKnownAtMs >= sinceMs,
+    Suspended: workflow.resumedAtMs >= sinceMs,
+    MaxParallel: underWay(workflow).length >= (workflow.canvas.maxParallel ?? Infinity),
+    QueueFull: cases.flatMap(underWay).filter(({ queue }) => queue === sent.queue).length >= usualWindow(1),
+  };
+}
+
+/** When a message gave up its place. Infinity where the record does not tell. */
+function endMsOf(workflow: WorkflowCase, sent: Sent): number {
+  const { plan, stored, again, endedAtMs, isDeleted, deletedAtMs } = workflow;
+  const { map } = plan.steps[sent.step]!;
+  const isKnown = stored !== undefined && (map === -1 || stored.maps.has(map));
+  const at = isKnown ? slotOf(plan, stored.maps, sent.step, sent.member) : -1;
+  const endMs = again.get(attemptKey(sent.round, at, sent.attempt + 1))?.atMs ?? endedAtMs.get(at) ?? -Infinity;
+  if (endMs >= sent.atMs) return endMs;
+  return isDeleted ? deletedAtMs : Infinity;
+}

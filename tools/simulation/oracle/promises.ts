@@ -1,0 +1,44 @@
+/**
+ * The promises of docs/simulation.md, each with the least share of worlds, in percent, in which it must be checked. A check
+ * counts only if no allowance could have excused it. So a judge that begins to look away falls below its share.
+ * Each share lies so far below the measured one that chance does not reach it in 5,000 worlds.
+ */
+export const leastChecked = {
+  P1: 93,
+  P2: 91,
+  P3: 86,
+  P4: 89,
+  P5: 83,
+  P6: 11,
+  P7: 1,
+  P8: 10,
+  P9: 92,
+  P10: 99,
+  P11: 93,
+  P12: 98,
+  P13: 99,
+  P14: 11,
+  P15: 71,
+  P16: 17,
+  P17: 1,
+  P18: 27,
+  P19: 0.3,
+  P20: 0.5,
+  P21: 81,
+  P22: 0.7,
+  P23: 1.1,
+  P24: 2.4,
+  P25: 0.6,
+  P26: 0.1,
+  P27: 1.7,
+  P28: 1.4,
+  P29: 0.06,
+  P30: 0.01,
+  P31: 0.9,
+  P32: 27,
+  P33: 0.02,
+} as const;
+
+export type PromiseName = keyof typeof leastChecked;
+
+export const promiseNames = Object.keys(leastChecked) as readonly PromiseName[];

@@ -1,0 +1,82 @@
+import type { ShownRun } from '#operator/runs/recovery/recovery.ts';
+import { LiveRun } from '#operator/runs/run/live-run.ts';
+import { RunEngine } from '#operator/runs/run-engine.ts';
+import type { Canvas, Task } from './canvas/canvas.ts';
+import { withoutCheckpoints } from './checkpoints.ts';
+import type { PlantedBug } from './planted-bug.ts';
+import type { Swarm } from './swarm.ts';
+import { replaced } from './turn-bugs.ts';
+
+/** Bugs in what becomes of a run whose Redis lost data. */
+export const recoveryBugs: Readonly<Record<string, PlantedBug>> = {
+  neverRecovers: {
+    what: 'a run that lost data is given up as DataLost, whatever its status and the operator remember',
+    within: 300,
+    options: { kinds: ['OperatorCrash'], swarm: wiped, spoil: neverRecovers },
+  },
+  beginsAnew: {
+    what: 'an operator that takes up a lost run begins it anew',
+    within: 300,
+    options: { kinds: ['OperatorCrash'], swarm: wiped, spoil: beginsAnew, canvases: [looseChain(6)] },
+  },
+  dropsCheckpoint: {
+    what: 'a checkpoint that fits is left out of the status',
+    within: 300,
+    options: { kinds: ['OperatorCrash'], swarm: wiped, kube: withoutCheckpoints },
+  },
+};
+
+/** A chain in which no task needs the result of another, so none that has ended has a reason to run again. */
+export function looseChain(length: number): Canvas {
+  const none = { link: [], linkError: [] };
+  const members = Array.from({ length }, (_, nth): Task => ({
+    kind: 'task',
+    task: `t${nth + 1}`,
+    args: [],
+    kwargs: '{}',
+    immutable: true,
+    outcomes: ['succeeds'],
+    result: '1',
+    ...none,
+  }));
+  return { root: { kind: 'chain', members, ...none }, finally: [] };
+}
+
+/** Redis loses everything and operators crash, while runs go on. */
+function wiped(drawn: Swarm): Swarm {
+  drawn.strengths.set('RedisWiped', 4).set('OperatorCrash', 4);
+  return { ...drawn, pool: undefined, taskMs: 1_500, faultsEndMs: 60_000, hasNoCheckpoints: false };
+}
+
+function neverRecovers(): () => void {
+  const mendEngine = takingUpWith((shown) => shown && { ...shown, checkpoint: undefined });
+  const mendRun = replaced(
+    LiveRun.prototype,
+    'turn',
+    (turn) =>
+      async function (this: LiveRun, ...args) {
+        const taken = await turn.apply(this, args);
+        return taken.did === 'Lost' ? { ...taken, recovered: undefined } : taken;
+      },
+  );
+  return () => {
+    mendRun();
+    mendEngine();
+  };
+}
+
+function beginsAnew(): () => void {
+  return takingUpWith(() => undefined);
+}
+
+/** Engines remember nothing, and get a changed account of the status. */
+function takingUpWith(change: (shown: ShownRun | undefined) => ShownRun | undefined): () => void {
+  return replaced(
+    RunEngine.prototype,
+    'begin',
+    (begin) =>
+      function (this: RunEngine, order) {
+        return begin.call(this, { ...order, shown: change(order.shown), remembered: undefined });
+      },
+  );
+}

@@ -1,0 +1,34 @@
+import { allowanceNames } from './oracle/allowances.ts';
+import { leastChecked, promiseNames, type PromiseName } from './oracle/promises.ts';
+import type { Tally } from './report.ts';
+
+/** The recorded shares hold for so many worlds of all kinds, or more. In fewer, chance may fall below them. */
+export const SEEDS_THAT_MEET_SHARES = 5_000;
+
+/** How strict the judges were: in which share of the worlds they checked each promise, and how often they used each allowance. */
+export function strictnessText(tally: Tally): string {
+  const { uses, excused } = tally;
+  const column = (count = 0): string => String(count).padStart(9);
+  return [
+    'promises, and the share of worlds in which they were checked',
+    ...promiseNames.map((promise) => `  ${shareText(tally, promise)}`),
+    '',
+    'allowances: uses, and worlds with a use',
+    ...allowanceNames.map((name) => `  ${column(uses[name])}${column(excused[name])}  ${name}`),
+  ].join('\n');
+}
+
+/** One line for each promise that was checked in fewer worlds than its recorded share. */
+export function tooSeldomChecked(tally: Tally): readonly string[] {
+  return promiseNames
+    .filter((promise) => shareOf(tally, promise) < leastChecked[promise])
+    .map((promise) => shareText(tally, promise));
+}
+
+function shareOf({ checked, seeds }: Tally, promise: PromiseName): number {
+  return (100 * (checked[promise] ?? 0)) / Math.max(1, seeds);
+}
+
+function shareText(tally: Tally, promise: PromiseName): string {
+  return `${promise.padEnd(3)} ${shareOf(tally, promise).toFixed(2).padStart(6)} %, at least ${leastChecked[promise]} %`;
+}
