@@ -37,7 +37,7 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
   ['an errback that answers after its run was lost and begun anew has succeeded', 850, /RedisWiped/, { forgets: true }],
 ];
 
-test.each(worlds)('%s', async (...[, seed, faults, kind = {}]) => {
+test.for(worlds)('%s', async ([, seed, faults, kind = {}]) => {
   const { violation, struck } = await runSeed(seed, optionsOf(kind));
   expect(JSON.stringify(struck), 'this seed no longer draws its faults').toMatch(faults);
   expect(violation).toBeUndefined();
