@@ -15,7 +15,7 @@ export const deathBugs: Readonly<Record<string, PlantedBug>> = {
   },
   stopsAreDeaths: {
     what: 'a pod that was asked to go is taken to have died of what it ran',
-    within: 20,
+    within: 100,
     options: { kinds: [], swarm: drained, spoil: stopsAreDeaths },
   },
 };

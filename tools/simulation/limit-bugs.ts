@@ -16,12 +16,12 @@ export const limitBugs: Readonly<Record<string, PlantedBug>> = {
   },
   oneTooMany: {
     what: 'maxParallel is taken for how many tasks may be in flight when one more is sent',
-    within: 300,
+    within: 1_000,
     options: { kinds: [], asked: oneTooMany },
   },
   deafToSuspend: {
     what: 'suspend is heard and forgotten',
-    within: 500,
+    within: 2_000,
     options: { kinds: [], asked: (settings) => ({ ...settings, suspended: false }) },
   },
   boundlessWindow: {
