@@ -10,7 +10,7 @@ import { runSeed } from './seed-run.ts';
 import { optionsOf } from './seed-share.ts';
 import { firstFreshSeed } from './seeds.ts';
 import { shrunkScript } from './shrink.ts';
-import { SEEDS_THAT_MEET_SHARES, strictnessText, tooSeldomChecked } from './strictness.ts';
+import { strictnessText, tooSeldomChecked } from './strictness.ts';
 
 const usage = `usage: npm run simulate -- [options]
   --seeds N     how many seeds (default 10000)
@@ -105,11 +105,11 @@ async function runMany(count: number, from: number, threads: number): Promise<vo
   process.exitCode = failures.length === 0 && seeds === count && gaps.length === 0 ? 0 : 1;
 }
 
-/** What so many worlds should have tried or checked, and did not. */
+/** What so many worlds should have tried or checked, and did not. In fewer worlds that may be chance. */
 function gapsOf(tally: Tally): readonly string[] {
-  const { seeds, faults, coverage } = tally;
-  const untried = seeds >= SEEDS_THAT_MEET_ALL ? neverMet(faults, coverage) : [];
-  const unchecked = seeds >= SEEDS_THAT_MEET_SHARES ? tooSeldomChecked(tally) : [];
+  if (tally.seeds < SEEDS_THAT_MEET_ALL) return [];
+  const untried = neverMet(tally.faults, tally.coverage);
+  const unchecked = tooSeldomChecked(tally);
   return [...untried.map((each) => `never met: ${each}`), ...unchecked.map((each) => `checked too seldom: ${each}`)];
 }
 

@@ -2,9 +2,6 @@ import { allowanceNames } from './oracle/allowances.ts';
 import { leastChecked, promiseNames, type PromiseName } from './oracle/promises.ts';
 import type { Tally } from './report.ts';
 
-/** The recorded shares hold for so many worlds of all kinds, or more. In fewer, chance may fall below them. */
-export const SEEDS_THAT_MEET_SHARES = 5_000;
-
 /** How strict the judges were: in which share of the worlds they checked each promise, and how often they used each allowance. */
 export function strictnessText(tally: Tally): string {
   const { uses, excused } = tally;

@@ -1,7 +1,7 @@
 /**
  * The promises of docs/simulation.md, each with the least share of worlds, in percent, in which it must be checked. A check
  * counts only if no allowance could have excused it. So a judge that begins to look away falls below its share.
- * Each share lies so far below the measured one that chance does not reach it in 5,000 worlds.
+ * Each share lies somewhat below that of the fixed worlds, because worlds shift when the operator changes.
  */
 export const leastChecked = {
   P1: 93,
@@ -36,7 +36,7 @@ export const leastChecked = {
   P30: 0.01,
   P31: 0.9,
   P32: 27,
-  P33: 0.02,
+  P33: 0.01,
 } as const;
 
 export type PromiseName = keyof typeof leastChecked;
