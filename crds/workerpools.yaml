@@ -158,6 +158,17 @@ spec:
                         minLength: 1
                         maxLength: 1024
                       nullable: true
+                    keep:
+                      description: 'What the app and its image keep as their own. ResultBackend: the app''s result_backend stays, such as django-db, and tasks of Workflows store their results in the connection too. Entrypoint: the image''s ENTRYPOINT runs once, and gets the worker''s command as its arguments. Home: HOME is that of the image instead of /tmp, as Poetry and pip --user need it.'
+                      maxItems: 3
+                      type: array
+                      items:
+                        type: string
+                        enum:
+                          - ResultBackend
+                          - Entrypoint
+                          - Home
+                      nullable: true
                     maxTasksPerChild:
                       description: Replaces a worker process after this many tasks, to limit leaks. Only with prefork.
                       type: integer
@@ -862,7 +873,7 @@ spec:
                   message: 'accelerator.perTask works with devices of nvidia.com and amd.com; for others leave it out and set accelerator.count: 1'
                 - rule: '!has(self.celery) || self.celery.pool != ''solo'' || self.concurrency == 1'
                   message: 'a solo worker runs one task at a time: set concurrency: 1, or celery.pool: threads'
-                - rule: self.runtime != 'Celery' || !has(self.env) || self.env.all(each, !(each.name in ['CELERY_BROKER_URL', 'CELERY_BROKER_READ_URL', 'CELERY_BROKER_WRITE_URL', 'CELERY_RESULT_BACKEND']))
+                - rule: self.runtime != 'Celery' || !has(self.env) || self.env.all(each, !(each.name in ['CELERY_BROKER_URL', 'CELERY_BROKER_READ_URL', 'CELERY_BROKER_WRITE_URL', 'CELERY_RESULT_BACKEND']) || (each.name == 'CELERY_RESULT_BACKEND' && has(self.celery.keep) && 'ResultBackend' in self.celery.keep))
                   message: 'leave CELERY_BROKER_URL, CELERY_BROKER_READ_URL, CELERY_BROKER_WRITE_URL, CELERY_RESULT_BACKEND out of env: the operator sets them from the connection of the queues'
                 - rule: self.runtime != 'Celery' || !has(self.env) || self.env.all(each, each.name != 'REMAP_SIGTERM')
                   message: 'leave REMAP_SIGTERM out of env: tasks would be lost whenever a pod stops'

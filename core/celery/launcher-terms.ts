@@ -6,6 +6,9 @@
  */
 export const launcherProtocol = '# Arpeggio launcher, protocol 1\n';
 
+/** Says the same at the end of a launcher's command that has no white space. */
+export const compactLauncherProtocol = launcherProtocol.trim().replaceAll(' ', '_');
+
 /** The launcher's exit code when the image cannot run. Its termination message then begins with the reason. */
 export const unfitExitCode = 78;
 

@@ -70,6 +70,13 @@ export const celeryWorkerSchema = z
       .describe(
         'The command that starts the Python in which Celery is installed, such as [/app/.venv/bin/python] or [poetry, run, python]. The default is python.',
       ),
+    keep: z
+      .array(z.enum(['ResultBackend', 'Entrypoint', 'Home']))
+      .max(3)
+      .exactOptional()
+      .describe(
+        "What the app and its image keep as their own. ResultBackend: the app's result_backend stays, such as django-db, and tasks of Workflows store their results in the connection too. Entrypoint: the image's ENTRYPOINT runs once, and gets the worker's command as its arguments. Home: HOME is that of the image instead of /tmp, as Poetry and pip --user need it.",
+      ),
     maxTasksPerChild: maxTasks()
       .exactOptional()
       .describe('Replaces a worker process after this many tasks, to limit leaks. Only with prefork.'),
@@ -148,7 +155,7 @@ export const celeryRules = [
     message: 'a solo worker runs one task at a time: set concurrency: 1, or celery.pool: threads',
   },
   {
-    rule: `self.runtime != 'Celery' || !has(self.env) || self.env.all(each, !(each.name in [${celeryVariables.map((name) => `'${name}'`).join(', ')}]))`,
+    rule: `self.runtime != 'Celery' || !has(self.env) || self.env.all(each, !(each.name in [${celeryVariables.map((name) => `'${name}'`).join(', ')}]) || (each.name == 'CELERY_RESULT_BACKEND' && has(self.celery.keep) && 'ResultBackend' in self.celery.keep))`,
     message: `leave ${celeryVariables.join(', ')} out of env: the operator sets them from the connection of the queues`,
   },
   {

@@ -1,5 +1,6 @@
 import { cutText } from '#core/base/cut-text.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
+import { lastWords } from '#core/why/last-words.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
 import { imageIsUnfit } from './unfit-image.ts';
@@ -92,7 +93,8 @@ function containerCrashes({ pods, namespace }: PoolReadyFacts): PoolProblem | un
     return { reason: 'ContainerCrashing', message };
   }
   const ended = lastEnd === undefined ? 'ends again and again' : `ended with exit code ${String(lastEnd.exitCode)}`;
-  const last = lastEnd === undefined || lastEnd.message === '' ? '' : `, saying: ${cutText(lastEnd.message, 300)}`;
+  const last =
+    lastEnd === undefined || lastEnd.message === '' ? '' : `, saying: ${cutText(lastWords(lastEnd.message), 300)}`;
   const message = `the worker in pod ${name} ${ended}${last} (${times}); see kubectl logs -n ${namespace} ${name} --previous`;
   return { reason: 'ContainerCrashing', message };
 }

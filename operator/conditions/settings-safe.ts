@@ -12,7 +12,7 @@ type Concern = Exclude<SettingsSafeReason, 'AllSafe'>;
 /** A sentence for each concern, with the way out. The first that was found gives the condition its reason. */
 const sentences: Readonly<Record<Concern, (what: string) => string>> = {
   ResultsElsewhere: (what) =>
-    `the workers store results by ${what}, where no workflow finds them: take backend out of the app and its tasks, the operator sets result_backend`,
+    `the workers store results by ${what}, where no workflow finds them: add ResultBackend to spec.celery.keep, or take backend out of the app and its tasks`,
   SettingOverruled: (what) =>
     `the app changes ${what} after the operator has set it, so tasks may be lost or run twice: take it out of its celeryd_init receiver`,
   JsonRefused: (what) =>
@@ -24,7 +24,7 @@ const sentences: Readonly<Record<Concern, (what: string) => string>> = {
   AcknowledgedEarly: (what) =>
     `${what} is acknowledged before it runs, and lost if its pod dies: take acks_late=False out of its decorator, or set spec.acks: Early if that is meant`,
   ClientsLookElsewhere: (what) =>
-    `the app looks for results in ${what}, and the workers store them in the connection of the queues: set result_backend to that address in the processes that read results`,
+    `the app looks for results in ${what}, and the workers store them in the connection of the queues, so get() and the app's own chords never end: add ResultBackend to spec.celery.keep, or set result_backend to the connection's address in all processes of the app`,
   PrefixDiffers: (what) =>
     `the app has the global_keyprefix ${what}, and the workers use that of the connection, so clients of the app wait for ever: write it into the connection Secret, under the key in brackets`,
   QueueMissing: (what) =>

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { canonicalJson } from '#core/base/json-text.ts';
-import { launcherProtocol } from '#core/celery/launcher-terms.ts';
+import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-terms.ts';
 import type { Deployment } from '../observed/observed-objects.ts';
 import type { DesiredDeployment } from './deployment.ts';
 import type { Launcher } from './runtimes/launcher.ts';
@@ -29,34 +29,43 @@ export function keepLauncher(
 }
 
 function launcherIn({ spec }: Pick<Deployment, 'spec'>): Launcher | undefined {
-  const { command = [], startupProbe } = spec?.template?.spec?.containers?.[0] ?? {};
-  return launcherOf(command, startupProbe?.exec?.command);
+  const [container] = spec?.template?.spec?.containers ?? [];
+  if (container === undefined) return undefined;
+  const words = splitAtLauncher(container.command ?? container.args).launcher;
+  const probe = probeOf(container.startupProbe).at(-1);
+  return words.length === 0 || probe === undefined ? undefined : { words, probe };
 }
 
-/** The launcher is the end of the command, from the word that names its protocol. */
-function launcherOf(command: readonly string[], probeCommand: readonly string[] = []): Launcher | undefined {
-  const [start, probe] = [startOfLauncher(command), probeCommand.at(-1)];
-  return start < 0 || probe === undefined ? undefined : { words: command.slice(start), probe };
+function probeOf(probe: { readonly exec?: { readonly command?: readonly string[] } } | undefined): readonly string[] {
+  return probe?.exec?.command ?? [];
 }
 
-function startOfLauncher(command: readonly string[]): number {
-  return command.findLastIndex((word) => word.startsWith(launcherProtocol));
+/**
+ * The launcher reaches from the word that names its protocol to Celery's first option. It stands in `command`, or in
+ * `args` if the image's entrypoint runs.
+ */
+function splitAtLauncher(words: readonly string[] = []): Record<'before' | 'launcher' | 'after', readonly string[]> {
+  const start = words.findIndex((word) => word.startsWith(launcherProtocol) || word.endsWith(compactLauncherProtocol));
+  if (start < 0) return { before: words, launcher: [], after: [] };
+  const option = words.findIndex((word, at) => at > start && word.startsWith('-'));
+  const end = option < 0 ? words.length : option;
+  return { before: words.slice(0, start), launcher: words.slice(start, end), after: words.slice(end) };
 }
 
 function withLauncher({ metadata, spec }: DesiredDeployment, { words, probe }: Launcher): DesiredDeployment {
   const pod = spec.template.spec;
   const [container, ...others] = pod?.containers ?? [];
   if (pod === undefined || container === undefined) return { metadata, spec };
-  const { command = [], startupProbe } = container;
+  const field = container.command === undefined ? 'args' : 'command';
+  const { before, after } = splitAtLauncher(container[field]);
+  const exec = { command: [...probeOf(container.startupProbe).slice(0, -1), probe] };
   const changed = {
     ...container,
-    command: [...command.slice(0, startOfLauncher(command)), ...words],
-    startupProbe: { ...startupProbe, exec: { command: [...(startupProbe?.exec?.command ?? []).slice(0, -1), probe] } },
+    [field]: [...before, ...words, ...after],
+    startupProbe: { ...container.startupProbe, exec },
   };
-  return {
-    metadata,
-    spec: { ...spec, template: { ...spec.template, spec: { ...pod, containers: [changed, ...others] } } },
-  };
+  const template = { ...spec.template, spec: { ...pod, containers: [changed, ...others] } };
+  return { metadata, spec: { ...spec, template } };
 }
 
 /** Released operators have written this text into Deployments, so the way to compute it must stay. */

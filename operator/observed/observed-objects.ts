@@ -9,6 +9,7 @@ export interface Deployment extends KubeObject {
       readonly spec?: {
         readonly containers?: readonly {
           readonly command?: readonly string[];
+          readonly args?: readonly string[];
           readonly startupProbe?: { readonly exec?: { readonly command?: readonly string[] } };
         }[];
         readonly volumes?: readonly ObservedVolume[];

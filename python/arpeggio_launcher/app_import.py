@@ -10,6 +10,8 @@ from celery import Celery
 
 from .pod_status import refuse
 
+VARIABLE_HINT = 'if the ENTRYPOINT of the image sets a variable that is missing, add Entrypoint to spec.celery.keep'
+
 
 def find_app_or_refuse(find_app: Callable[..., Celery], name: str, *args: Any, **kwargs: Any) -> Celery:
     try:
@@ -25,4 +27,6 @@ def explain(name: str, error: BaseException) -> str:
         error = error.__context__ or error  # For proj:nothing, the module exists and has no such attribute.
     is_misnamed = missing and (name.replace(':', '.') + '.').startswith(missing.replace(':', '.') + '.')
     hint = f'; write spec.celery.app as after celery -A in the folder {os.getcwd()}' if is_misnamed else ''
+    if isinstance(error, KeyError) or type(error).__name__ == 'ImproperlyConfigured':
+        hint = f'; {VARIABLE_HINT}'
     return f'the Celery app {name} cannot be imported: {type(error).__name__}: {error}{hint}'

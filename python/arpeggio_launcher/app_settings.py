@@ -24,14 +24,15 @@ PREFIX_KEYS = {'broker_transport_options': 'keyPrefix', 'result_backend_transpor
 class AppSettings:
     def __init__(self, pod: Pod, servers: Servers, books_name: str) -> None:
         self._servers = servers
-        self.replaced = {**_for_delivery(pod, servers), **_for_servers(pod, servers)}
+        self.replaced = {**_for_delivery(pod, servers), **_for_broker(pod, servers)}
         # Dictionaries of which the application keeps its other entries.
-        self.merged: dict[str, dict[str, Any]] = {
-            'broker_transport_options': _broker_options(pod, servers, books_name),
-            'result_backend_transport_options': dict(
-                servers.results_sentinels, global_keyprefix=servers.results_prefix
-            ),
-        }
+        self.merged: dict[str, dict[str, Any]] = {'broker_transport_options': _broker_options(pod, servers, books_name)}
+        results_options = dict(servers.results_sentinels, global_keyprefix=servers.results_prefix)
+        # What reaches the result store of the connection.
+        self.of_results = {**_for_results(servers), 'result_backend_transport_options': results_options}
+        if not pod.keeps_result_store:
+            self.replaced.update(_for_results(servers))
+            self.merged['result_backend_transport_options'] = results_options
         for key, value in pod.options.get('merge', {}).items():
             self.merged[key] = {**value, **self.merged.get(key, {})}
         # Prefixes of keys that the application names, and the connection does not.
@@ -63,7 +64,7 @@ class AppSettings:
         """Clients that use the app's own prefix would wait for ever."""
         for key, secret_key in PREFIX_KEYS.items():
             theirs = (conf.get(key) or {}).get('global_keyprefix') or ''
-            ours = self.merged[key].get('global_keyprefix')
+            ours = self.merged.get(key, {}).get('global_keyprefix')
             if ours is not None and theirs not in ('', ours):
                 log(
                     f'{key} has the global_keyprefix {theirs!r}, the connection {ours!r}, which counts: '
@@ -94,8 +95,6 @@ def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
         'task_acks_late': pod.acks_late,
         'broker_connection_retry_on_startup': True,
         'broker_connection_max_retries': None,
-        # A task that ends while Redis restarts keeps its result, and sends the next one of its chain.
-        'result_backend_always_retry': True,
         'task_publish_retry_policy': {'max_retries': 30, 'interval_start': 0, 'interval_step': 0.2, 'interval_max': 2},
         **pod.options.get('set', {}),
         # Tasks go on without the connection. Celery would cancel them, and nobody would run them again.
@@ -107,7 +106,7 @@ def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
     return settings
 
 
-def _for_servers(pod: Pod, servers: Servers) -> dict[str, Any]:
+def _for_broker(pod: Pod, servers: Servers) -> dict[str, Any]:
     settings: dict[str, Any] = {}
     if servers.broker_url.lower().startswith('amqps'):
         settings['broker_use_ssl'] = {
@@ -117,6 +116,12 @@ def _for_servers(pod: Pod, servers: Servers) -> dict[str, Any]:
         }
     if servers.broker_sentinels and servers.sentinel_tls:
         settings['broker_use_ssl'] = servers.trust
+    return settings
+
+
+def _for_results(servers: Servers) -> dict[str, Any]:
+    # A task that ends while Redis restarts keeps its result, and sends the next one of its chain.
+    settings: dict[str, Any] = {'result_backend_always_retry': True}
     if servers.results_sentinels:
         settings['redis_socket_timeout'] = SENTINEL_TIMEOUT_SECONDS
         if servers.sentinel_tls:

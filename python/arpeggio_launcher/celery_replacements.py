@@ -3,7 +3,8 @@
 Where several wrappers stand in one line, the first is called first. If a release lacks one of these names, the worker
 does not start, and its pool names it (`CeleryUnsupported`).
 
-Three attributes of single objects are replaced as well: `run` of each task (`large_values/arguments.py`),
+Four attributes of single objects are replaced as well: `run` of each task (`large_values/arguments.py`),
+`store_result` of an app's own result store (`second_result_store.py`),
 `on_task_request` of the consumer (`on_rabbitmq/intake.py`), and `_queue_cycle` of a channel during one request
 (`on_redis/intake.py`). Celery's own signals are connected in `run_worker.py`.
 """
@@ -25,8 +26,9 @@ from .on_redis.free_slots import FreeSlots
 from .on_redis.intake import RedisIntake
 from .on_redis.lost_connection import mark_as_unbegun
 from .replacing import Replacement, change, rely_on, wrap
-from .result_store import count_member_when_back, prefix_that_celery_omits
+from .result_store import KEY_PREFIXES, count_member_when_back, prefix_that_celery_omits
 from .running_tasks import keep_running_jobs, keep_running_requests
+from .second_result_store import SecondResultStore
 from .sentinel_failover import SentinelFailover
 from .worker_parts import WorkerParts
 
@@ -78,9 +80,14 @@ def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
         large = LargeResults(parts.values, parts.servers.results_prefix)
         yield wrap('celery.backends.redis:RedisBackend.store_result', large.store_by_reference)
         yield wrap('celery.backends.redis:RedisBackend._get_result_meta', mark_reference)
+    if parts.pod.keeps_result_store:
+        second = SecondResultStore(parts.servers, parts.settings.of_results)
+        yield wrap('celery.app.base:Celery._get_backend', second.also_store_here)
+        yield change('celery.app.base:Celery.backend', second.used_by_carriers)
+        return
     prefix = prefix_that_celery_omits(parts.servers)
     if prefix:
-        for name in ('task_keyprefix', 'group_keyprefix', 'chord_keyprefix'):
+        for name in KEY_PREFIXES:
             yield change(f'celery.backends.redis:RedisBackend.{name}', lambda own: prefix + own)
 
 

@@ -19,7 +19,10 @@ def import_celery(pool_type: str) -> None:
     try:
         import celery
     except ImportError as error:
-        way_out = 'install celery[redis], or name the right Python in spec.celery.command'
+        way_out = (
+            'install celery[redis], or name the right Python in spec.celery.command; '
+            'if it was installed with Poetry or pip --user, add Home to spec.celery.keep'
+        )
         refuse('CeleryMissing', f'the image has no Celery for {sys.executable} ({error}): {way_out}')
     if tuple(celery.VERSION[:2]) < tuple(map(int, OLDEST_CELERY.split('.'))):
         refuse('CeleryTooOld', f'the image has Celery {celery.__version__}: {OLDEST_CELERY} or later is needed')

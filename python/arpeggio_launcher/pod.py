@@ -21,6 +21,7 @@ class Pod:
         self.pool_type: str = self.options.get('pool') or 'prefork'
         self.prefetch = int(self.options.get('prefetch') or 1)
         self.acks_late: bool = self.options.get('acks') != 'Early'
+        self.keeps_result_store = bool(self.options.get('keepsResultBackend'))
         self.connection_folder = env.get('ARPEGGIO_CONNECTION_DIR') or '/etc/arpeggio/connection'
 
     def secret(self, key: str) -> str:

@@ -20,6 +20,13 @@ def mark_online() -> None:
     _write(' ')
 
 
+def clear_online_mark() -> None:
+    """The kubelet shows the end of the log as the reason for a crash only if the file is empty."""
+    with contextlib.suppress(OSError), open(TERMINATION_LOG, 'rb+') as file:
+        if file.read(2) == b' ':
+            file.truncate(0)
+
+
 def tell_end(reason: str, sentence: str) -> None:
     """Says why the container is about to end. `kubectl describe pod` and the pool's status show it."""
     text = reason + ': ' + ' '.join(sentence.split())

@@ -11,6 +11,8 @@ from redis.exceptions import NoPermissionError
 
 from .servers import REDIS_ERRORS, Servers
 
+KEY_PREFIXES = ('task_keyprefix', 'group_keyprefix', 'chord_keyprefix')
+
 
 def count_member_when_back(count: Callable[..., Any], backend: RedisBackend, *args: Any, **kwargs: Any) -> Any:
     """The result of a chord's member counts, also if the result store is away when the member ends."""

@@ -25,7 +25,7 @@ from .large_values.arguments import LargeArguments
 from .large_values.volume import Volume
 from .lease import RENEW_SECONDS
 from .pod import Pod
-from .pod_status import log, mark_online
+from .pod_status import clear_online_mark, log, mark_online
 from .replacing import missing_targets, replace_all
 from .running_tasks import has_task
 from .servers import REDIS_ERRORS, Servers
@@ -53,6 +53,7 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
         sys.argv = command_of(pod, words)
         return celery_program.main()
     finally:
+        clear_online_mark()
         parts.record.write()
         parts.lease.end()
         books.close()
@@ -79,14 +80,14 @@ def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> N
     try:
         routes = AppRoutes(sender.app)
         routes.show_to_inspect()
-        parts.lease.concerns = concerns_of(sender.app, parts.settings, parts.pod.acks_late, routes.queue_names())
+        parts.lease.concerns = concerns_of(sender.app, parts.settings, parts.pod, routes.queue_names())
     except Exception as error:
         log(f'the settings of the application could not be checked: {error!r}')
 
 
 def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
     if isinstance(parts.values, Volume):
-        _start_thread(parts.values.sweep_for_ever, sender.app, parts.servers.results_prefix)
+        _start_thread(parts.values.sweep_for_ever, parts.servers.connect_to_results(), parts.servers.results_prefix)
     parts.guard.arm()
     _start_thread(parts.guard.pulse_for_ever, has_task)
     parts.lease.renew()

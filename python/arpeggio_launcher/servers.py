@@ -23,8 +23,9 @@ class Servers:
         ca_file = pod.ca_file()
         self.trust = {'ssl_cert_reqs': 'required', **({'ssl_ca_certs': ca_file} if ca_file else {})}
         self.sentinel_tls = pod.secret('sentinelTls').strip()
-        self.broker_url = self._for_celery(env.get('CELERY_BROKER_URL') or pod.secret('broker'))
-        self.results_url = self._for_celery(env.get('CELERY_RESULT_BACKEND') or pod.secret('results'))
+        # The Secret comes first, because the entrypoint of an image may have set these variables.
+        self.broker_url = self._for_celery(pod.secret('broker') or env.get('CELERY_BROKER_URL') or '')
+        self.results_url = self._for_celery(pod.secret('results') or env.get('CELERY_RESULT_BACKEND') or '')
         self.is_rabbitmq = self.broker_url.lower().startswith('amqp')
         # Transport options of Celery. They are empty unless the URL names Sentinels.
         self.broker_sentinels = self._sentinel_options(self.broker_url, 'masterName')
@@ -37,7 +38,7 @@ class Servers:
         broker = dict.fromkeys(
             ['CELERY_BROKER_URL', 'CELERY_BROKER_READ_URL', 'CELERY_BROKER_WRITE_URL'], self.broker_url
         )
-        return {**broker, 'CELERY_RESULT_BACKEND': self.results_url}
+        return broker if self._pod.keeps_result_store else {**broker, 'CELERY_RESULT_BACKEND': self.results_url}
 
     def connect_to_books(self) -> Redis:
         """The books are in the broker if that is a Redis, otherwise in the Redis of the results."""

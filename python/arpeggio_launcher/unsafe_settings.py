@@ -14,9 +14,10 @@ from celery.app import trace
 from celery.backends.redis import RedisBackend
 
 from .app_settings import AppSettings
+from .pod import Pod
 
 
-def concerns_of(app: Celery, settings: AppSettings, acks_late: bool, queues: set[str]) -> dict[str, list[str]]:
+def concerns_of(app: Celery, settings: AppSettings, pod: Pod, queues: set[str]) -> dict[str, list[str]]:
     conf, backend = app.conf, type(app.backend)
     tasks = {name: task for name, task in app.tasks.items() if not name.startswith('celery.')}
     accepts = [str(each).rsplit('/')[-1] for each in conf.accept_content or []]
@@ -28,12 +29,15 @@ def concerns_of(app: Celery, settings: AppSettings, acks_late: bool, queues: set
         'JsonRefused': [] if 'json' in accepts else accepts or ['nothing'],
         'ResultsNotJson': [] if conf.result_serializer == 'json' else [str(conf.result_serializer)],
         'ResultsIgnored': [] if obeys_message else [name for name, task in tasks.items() if task.ignore_result],
-        'AcknowledgedEarly': [name for name, task in tasks.items() if acks_late and not task.acks_late],
+        'AcknowledgedEarly': [name for name, task in tasks.items() if pod.acks_late and not task.acks_late],
         'ClientsLookElsewhere': _own_result_store(app),
         'PrefixDiffers': settings.other_prefixes,
         # The operator leaves out those that have a TaskQueue.
         'QueueMissing': queues,
     }
+    if pod.keeps_result_store:
+        # Workflows then use a result store of their own.
+        found.update(ResultsElsewhere=[], ResultsNotJson=[], ClientsLookElsewhere=[])
     return {reason: sorted(what)[: 200 if reason == 'QueueMissing' else 5] for reason, what in found.items() if what}
 
 

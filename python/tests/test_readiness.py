@@ -1,7 +1,7 @@
 import pytest
 
 from arpeggio_launcher.app_import import find_app_or_refuse
-from arpeggio_launcher.pod_status import mark_online, tell_end
+from arpeggio_launcher.pod_status import clear_online_mark, mark_online, tell_end
 from startup_probe import is_online
 
 
@@ -31,3 +31,12 @@ def test_the_reason_is_told_whatever_characters_an_error_has(termination_log):
         patch.setattr('arpeggio_launcher.pod_status.log', lambda _: None)
         tell_end('AppNotImportable', 'no file größe-\udcff.py')
     assert termination_log.read_text(encoding='utf-8') == 'AppNotImportable: no file größe-?.py'
+
+
+def test_a_crash_after_the_start_leaves_the_file_empty_and_a_reason_stays(termination_log):
+    mark_online()
+    clear_online_mark()
+    assert termination_log.read_text() == ''
+    tell_end('WorkerStalled', 'it hangs')
+    clear_online_mark()
+    assert termination_log.read_text() == 'WorkerStalled: it hangs'

@@ -14,6 +14,8 @@ export interface CeleryPodOptions {
   readonly spec?: Partial<WorkerPoolSpec>;
   /** Default: the queue `celery`. */
   readonly queues?: readonly string[];
+  /** The ENTRYPOINT of the image. */
+  readonly entrypoint?: readonly string[];
   /** Variables of the image. */
   readonly env?: Readonly<Record<string, string>>;
 }
@@ -31,7 +33,7 @@ export async function startCeleryPod(options: CeleryPodOptions): Promise<CeleryP
   const connection = { broker: options.redisUrl, results: options.redisUrl };
   const folder = await mkdtemp(join(tmpdir(), 'arpeggio-celery-pod-'));
   for (const [name, value] of Object.entries(connection)) await writeFile(join(folder, name), value);
-  const { command = [], args = [], env = [] } = containerOf(options);
+  const { command = options.entrypoint ?? [], args = [], env = [] } = containerOf(options);
   const fields: Readonly<Record<string, string>> = {
     'metadata.name': `shop-${uid.slice(0, 4)}`,
     'metadata.uid': uid,

@@ -132,6 +132,13 @@ export const withGreenPools: readonly string[] = [
   ...['gevent==26.9.0', 'eventlet==0.41.4', 'greenlet==3.5.6', 'django==5.2.20'],
 ];
 
+/** The newest release with Django's result store. */
+export const withDjangoResults: readonly string[] = [
+  ...releases['5.7.0'],
+  'django==5.2.20',
+  'django-celery-results==2.6.0',
+];
+
 /** The newest release with OpenTelemetry. */
 export const withOpenTelemetry: readonly string[] = [
   ...releases['5.7.0'],
@@ -140,7 +147,7 @@ export const withOpenTelemetry: readonly string[] = [
 
 /** Creates the missing Python environments: those of all releases, and those for the example and for further pools. */
 export async function provideCelery(): Promise<void> {
-  const all = [...Object.values(releases), exampleRequirements(), withGreenPools, withOpenTelemetry];
+  const all = [...Object.values(releases), exampleRequirements(), withGreenPools, withDjangoResults, withOpenTelemetry];
   for (const requirements of all) await pythonWith(requirements);
 }
 

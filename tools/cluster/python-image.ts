@@ -27,6 +27,9 @@ type Places = {
   readonly scripts: string;
 };
 
+/** A virtual environment has no library of its own, and the image would not find packages in its folder. */
+const ASK_BASE = 'import os, sys; print(os.path.realpath(sys._base_executable))';
+
 const ASK_PLACES = `
 import json, os, sys, sysconfig
 places = {name: sysconfig.get_path(path) for name, path in (("library", "stdlib"), ("packages", "purelib"), ("scripts", "scripts"))}
@@ -49,7 +52,7 @@ const LEFT_OUT = /^(test|idlelib|tkinter|turtledemo|lib2to3|config-.*|site-packa
  */
 export async function providePython(name: string): Promise<void> {
   if (findProgram('python3') === undefined) await installPackages(['python3', 'python3-venv']);
-  const places = JSON.parse(await runCommand('python3', ['-c', ASK_PLACES])) as Places;
+  const places = await placesOf('python3');
   const modules = join(places.library, 'lib-dynload');
   const path = [...new Set(['/usr/local/bin', places.scripts, '/usr/bin', '/bin'])].join(':');
   await provide({
@@ -64,6 +67,12 @@ export async function providePython(name: string): Promise<void> {
     config: ['--env', `PATH=${path}`, '--env', 'LANG=C.UTF-8', '--cmd', '["python3"]'],
     more: { recipe: recipeOf(places), add: (root) => addPython(root, places) },
   });
+}
+
+/** Where a Python keeps its files; for that of a virtual environment, the Python from which it was made. */
+export async function placesOf(python: string): Promise<Places> {
+  const base = (await runCommand(python, ['-c', ASK_BASE])).trim();
+  return JSON.parse(await runCommand(base, ['-c', ASK_PLACES])) as Places;
 }
 
 function recipeOf(places: Places): string {

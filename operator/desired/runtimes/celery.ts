@@ -8,7 +8,7 @@ import type { Desired } from '../desired.ts';
 import { handBackSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
 import { sharedMemoryOf } from '../pod-volumes.ts';
 import { buildEnvironment, type EnvironmentInputs } from '../worker-environment.ts';
-import { launcher } from './launcher.ts';
+import { launcher, withoutWhiteSpace } from './launcher.ts';
 
 /** The first user that is added to an image has this number. Files of such images are often for that user only. */
 const firstUser = 1_000;
@@ -43,15 +43,25 @@ export function celeryRuntime(pool: WorkerPool, inputs: CeleryInputs): PodRuntim
       sharedMemoryOf(),
     ],
     container: {
-      command: [...python, '-c', ...launcher.words.map(literal)],
-      args: workerArguments(spec, celery),
-      env: [...connectionVariables(inputs.connection), ...buildEnvironment(pool, inputs, variables)],
+      ...commandOf(python, workerArguments(spec, celery), celery),
+      env: [...connectionVariables(inputs.connection, celery), ...buildEnvironment(pool, inputs, variables)],
       startupProbe: isOnline(python),
       terminationMessagePolicy: 'FallbackToLogsOnError',
       // The root file system stays writable, because many images write beside their code.
       securityContext: restrictedContainer,
     },
   };
+}
+
+/** Without `command`, Kubernetes runs the image's entrypoint with `args`. */
+function commandOf(
+  python: readonly string[],
+  args: readonly string[],
+  { keep = [] }: CeleryWorkerSettings,
+): Pick<PodRuntime['container'], 'command' | 'args'> {
+  return keep.includes('Entrypoint')
+    ? { args: [...python, '-c', ...withoutWhiteSpace(launcher.words), ...args] }
+    : { command: [...python, '-c', ...launcher.words.map(literal)], args };
 }
 
 /** Kubernetes replaces `$(NAME)` in commands, and reads `$$` as `$`. */
@@ -72,8 +82,9 @@ function workerArguments({ concurrency }: WorkerPoolSpec, celery: CeleryWorkerSe
 }
 
 /** Each URL comes from the Secret itself, so that it stands neither in the Deployment nor in the list of processes. */
-function connectionVariables(connection: string): readonly Desired<V1EnvVar>[] {
-  return celeryVariables.map((name) => {
+function connectionVariables(connection: string, { keep = [] }: CeleryWorkerSettings): readonly Desired<V1EnvVar>[] {
+  const names = celeryVariables.filter((name) => name !== 'CELERY_RESULT_BACKEND' || !keep.includes('ResultBackend'));
+  return names.map((name) => {
     const key = name === 'CELERY_RESULT_BACKEND' ? 'results' : 'broker';
     return { name, valueFrom: { secretKeyRef: { name: connection, key } } };
   });
@@ -81,16 +92,17 @@ function connectionVariables(connection: string): readonly Desired<V1EnvVar>[] {
 
 function ownVariables(
   { prefetch, acks, accelerator }: WorkerPoolSpec,
-  { pool }: CeleryWorkerSettings,
+  { pool, keep = [] }: CeleryWorkerSettings,
 ): Record<string, string> {
   const { resource, count, perTask } = accelerator ?? {};
   const devices = perTask === undefined ? undefined : [resource, count, perTask];
+  const keepsResultBackend = keep.includes('ResultBackend') || undefined;
   return {
-    ARPEGGIO_CELERY: JSON.stringify({ pool, ...defined({ prefetch, acks, devices }) }),
+    ARPEGGIO_CELERY: JSON.stringify({ pool, ...defined({ prefetch, acks, devices, keepsResultBackend }) }),
     // With a value from the image or from envFrom, tasks would be lost whenever a pod stops.
     REMAP_SIGTERM: '',
     // The user's number has no name in most images, and Python asks for one.
-    HOME: '/tmp',
+    ...(keep.includes('Home') ? {} : { HOME: '/tmp' }),
     USER: 'celery',
     LOGNAME: 'celery',
   };

@@ -1,5 +1,5 @@
 import { deflateSync } from 'node:zlib';
-import { launcherProtocol } from '#core/celery/launcher-terms.ts';
+import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-terms.ts';
 import { pythonSources, type PythonSources } from './python-sources.ts';
 
 /** The Python in the pod of a Celery pool. It needs nothing in the image but Celery. */
@@ -25,6 +25,12 @@ export function packLauncher(sources: PythonSources): Launcher {
     return text;
   };
   return { words: [launcherProtocol + command('bootstrap'), ...parts], probe: command('startup_probe') };
+}
+
+/** The same words for an entrypoint. Many end with `exec $@`, which splits words at white space. */
+export function withoutWhiteSpace([program = '', ...parts]: readonly string[]): readonly string[] {
+  const packed = Buffer.from(program).toString('base64');
+  return [`exec(__import__('base64').b64decode('${packed}'))${compactLauncherProtocol}`, ...parts];
 }
 
 /** The launcher of this release. */

@@ -8,12 +8,17 @@ from celery.worker.request import Request
 
 from ..shared_with_operator import REPLACES_HEADER
 
-# The last two bits are the kind of the id: 0 for a message, 3 for the latest note about it.
-MESSAGE_ID = re.compile('[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{11}[048c]')
+# The last two bits are the kind of the id: 0 for a message, 1 for a carrier, 3 for the latest note about a message.
+ALL_BUT_LAST_DIGIT = '[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{11}'
+MESSAGE_ID, CARRIER_ID = re.compile(ALL_BUT_LAST_DIGIT + '[048c]'), re.compile(ALL_BUT_LAST_DIGIT + '[159d]')
 
 
 def is_step_id(task_id: object) -> bool:
     return isinstance(task_id, str) and MESSAGE_ID.fullmatch(task_id) is not None
+
+
+def is_carrier_id(task_id: object) -> bool:
+    return isinstance(task_id, str) and CARRIER_ID.fullmatch(task_id) is not None
 
 
 def record_id_of(step_id: str) -> str:

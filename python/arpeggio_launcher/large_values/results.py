@@ -46,7 +46,7 @@ class LargeResults:
         **kwargs: Any,
     ) -> Any:
         above = request.get(shared.VALUES_ABOVE_HEADER) if request and state == 'SUCCESS' else None
-        if above and backend.serializer == 'json':
+        if above and backend.serializer == 'json' and not hasattr(backend, 'is_of_app'):
             result = self._refer_to(backend, backend.encode_result(result, state), above, run_of(request))
         return store_result(backend, task_id, result, state, traceback=traceback, request=request, **kwargs)
 

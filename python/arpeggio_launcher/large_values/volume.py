@@ -9,8 +9,7 @@ import time
 import uuid
 from urllib.parse import SplitResult
 
-from celery import Celery
-from celery.backends.redis import RedisBackend
+from redis import Redis
 
 from .. import shared_with_operator as shared
 from ..pod_status import log
@@ -49,16 +48,16 @@ class Volume(ValueStore):
         if os.path.exists(folder):
             os.rmdir(folder)  # Its error says why the folder is still there.
 
-    def sweep_for_ever(self, app: Celery, results_prefix: str) -> None:
+    def sweep_for_ever(self, results: Redis, results_prefix: str) -> None:
         """Deletes the values that the operator has left to workers, because it does not mount their volumes."""
         left = results_prefix + shared.LEFT_VALUES_KEY
-        while isinstance(app.backend, RedisBackend):
+        while True:
             try:
-                for entry in iter(lambda: app.backend.client.srandmember(left), None):
+                for entry in iter(lambda: results.srandmember(left), None):
                     run = entry.decode().split(' ')[0]
                     if is_run(run):
                         self.delete_run(run)
-                    app.backend.client.srem(left, entry)
+                    results.srem(left, entry)
             except Exception as error:
                 log(f'large values that nobody needs could not be deleted, trying again: {error}')
             time.sleep(SWEEP_SECONDS)

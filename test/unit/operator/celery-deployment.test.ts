@@ -69,6 +69,17 @@ describe('the pods of a Celery pool', () => {
     expect(own).toEqual([{ name: 'HOME', value: '/home/app' }]);
   });
 
+  test('keep the home and the result store of their image on request', () => {
+    const names = Object.keys(environmentOf({}, { keep: ['Home', 'ResultBackend'] }));
+    expect(names).toContain('CELERY_BROKER_URL');
+    expect(names.filter((name) => name === 'HOME' || name === 'CELERY_RESULT_BACKEND')).toEqual([]);
+  });
+
+  test('run the entrypoint of their image on request, and not again for the probe', () => {
+    const { command, args = [], startupProbe } = workerOf({}, { keep: ['Entrypoint'] });
+    expect([command, args[0], startupProbe?.exec?.command?.[0]]).toEqual([undefined, 'python', 'python']);
+  });
+
   test('meet the Pod Security level "restricted" as a user with a number, never 0, in group 0', () => {
     const { securityContext, containers } = podOf();
     expect(securityContext).toMatchObject({ runAsNonRoot: true, runAsUser: 1_000, runAsGroup: 0 });

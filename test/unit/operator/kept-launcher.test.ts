@@ -3,7 +3,7 @@ import { launcherProtocol } from '#core/celery/launcher-terms.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import { buildDeployment, type DesiredDeployment } from '#operator/desired/deployment.ts';
 import { keepLauncher } from '#operator/desired/kept-launcher.ts';
-import { launcher, type Launcher } from '#operator/desired/runtimes/launcher.ts';
+import { launcher, withoutWhiteSpace, type Launcher } from '#operator/desired/runtimes/launcher.ts';
 import type { Deployment } from '#operator/observed/observed-objects.ts';
 
 const older: Launcher = { words: [`${launcherProtocol}print('an earlier release')`], probe: 'its own probe' };
@@ -11,7 +11,10 @@ const older: Launcher = { words: [`${launcherProtocol}print('an earlier release'
 function desiredOf(spec: Partial<WorkerPoolSpec> = {}, replicas = 2): DesiredDeployment {
   const metadata = { name: 'shop', namespace: 'ml', uid: 'u', resourceVersion: '1', generation: 1 };
   const given = { queues: ['cpu'], runtime: 'Celery', image: 'shop:1', concurrency: 4, drainTimeout: '1m', ...spec };
-  const pool = { metadata, spec: { ...given, celery: { app: 'shop', pool: 'prefork' } } } as unknown as WorkerPool;
+  const pool = {
+    metadata,
+    spec: { ...given, celery: { app: 'shop', pool: 'prefork', ...spec.celery } },
+  } as unknown as WorkerPool;
   return buildDeployment(pool, { replicas, queueNames: ['cpu'], connection: 'arpeggio', defaultImage: 'worker:0' });
 }
 
@@ -62,4 +65,13 @@ test.each([
   const deployment = 'deployment' in more ? more.deployment : madeWith(older);
   const chosen = keepLauncher(desiredOf(spec, replicas), { isWorking, ...(deployment && { deployment }) });
   expect(launcherOf(chosen)).toEqual(kept ? older : launcher);
+});
+
+test.each([true, false])('a launcher that an entrypoint starts is kept only while its pods work: %s', (isWorking) => {
+  const desired = desiredOf({ celery: { app: 'shop', pool: 'prefork', keep: ['Entrypoint'] } });
+  const [own, earlier] = [launcher, older].map(({ words, probe }) => ({ words: withoutWhiteSpace(words), probe }));
+  const made = keepLauncher(withTexts(desired, own!, earlier!), { isWorking: false });
+  const { spec } = keepLauncher(desired, { isWorking, deployment: made });
+  expect(made.spec).not.toEqual(desired.spec);
+  expect(spec).toEqual(isWorking ? made.spec : desired.spec);
 });

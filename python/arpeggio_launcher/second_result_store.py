@@ -1,0 +1,71 @@
+"""For an app that keeps its own result store: tasks of Workflows also store results where the operator reads."""
+
+from __future__ import annotations
+
+import functools
+import threading
+from typing import Any, Callable
+
+from celery import Celery, current_task
+from celery.backends.base import Backend
+from celery.backends.redis import RedisBackend, SentinelBackend
+
+from .attempts.step_ids import is_carrier_id, is_step_id
+from .pod_status import log
+from .result_store import KEY_PREFIXES, prefix_that_celery_omits
+from .servers import Servers
+
+
+class AppWithSettings:
+    """The application, with other settings. A result store calls errbacks through its app, so it needs the real one."""
+
+    def __init__(self, app: Celery, settings: dict[str, Any]) -> None:
+        self._app = app
+        self.conf = Celery(set_as_current=False, fixups=[]).conf
+        self.conf.update(settings)
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._app, name)
+
+
+class SecondResultStore:
+    def __init__(self, servers: Servers, settings: dict[str, Any]) -> None:
+        """`settings` are those with which Celery reaches the connection's result store."""
+        self._servers = servers
+        self._settings = settings
+        self._omitted_prefix = prefix_that_celery_omits(servers).encode()
+        # Celery's result stores belong to one thread each.
+        self._of_thread = threading.local()
+
+    def also_store_here(self, make_backend: Callable[[Celery], Backend], app: Celery) -> Backend:
+        own = make_backend(app)
+        own.is_of_app = True
+        own.store_result = functools.partial(self._store_in_both, own.store_result, app)
+        return own
+
+    def used_by_carriers(self, backend: property) -> property:
+        """The task that brings an errback reads the failure that the operator has stored (`core/celery/carrier.ts`)."""
+
+        def backend_of(app: Celery) -> Backend:
+            is_carrier = current_task and is_carrier_id(current_task.request.id)
+            return self._store_of(app) if is_carrier else backend.__get__(app)
+
+        return backend.getter(backend_of)
+
+    def _store_in_both(self, store: Callable[..., Any], app: Celery, task_id: str, *args: Any, **kwargs: Any) -> Any:
+        if not is_step_id(task_id):
+            return store(task_id, *args, **kwargs)
+        try:
+            store(task_id, *args, **kwargs)
+        except Exception as error:  # The Workflow does not depend on this copy.
+            log(f"the app's own result store did not take the state of task {task_id}: {error!r}")
+        return self._store_of(app).store_result(task_id, *args, **kwargs)
+
+    def _store_of(self, app: Celery) -> RedisBackend:
+        if not hasattr(self._of_thread, 'store'):
+            kind = SentinelBackend if self._servers.results_sentinels else RedisBackend
+            store = kind(app=AppWithSettings(app, self._settings), url=self._servers.results_url)
+            for name in KEY_PREFIXES:
+                setattr(store, name, self._omitted_prefix + getattr(store, name))
+            self._of_thread.store = store
+        return self._of_thread.store

@@ -1,0 +1,64 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { placesOf } from '../../tools/cluster/python-image.ts';
+import { startCeleryPod } from '../support/celery-pod.ts';
+import { CeleryWorkflows } from '../support/celery-workflows.ts';
+import { celeryPython, withDjangoResults } from '../support/celery.ts';
+import { redisOfFile } from '../support/redis-of-file.ts';
+
+const workdir = new URL('celery', import.meta.url).pathname;
+const redis = redisOfFile();
+
+const migrate = "from django.core.management import call_command; call_command('migrate', verbosity=0)";
+
+test.each([
+  { store: 'django-db', db: 1, environment: { requirements: withDjangoResults }, prepare: migrate },
+  { store: 'pickled files, on Celery 5.2', db: 2, environment: { release: '5.2.7' as const }, prepare: 'pass' },
+])('an app keeps its entrypoint and its results in $store', async ({ db, environment, prepare }) => {
+  const [python, redisUrl] = [await celeryPython(environment), redis.url(db)];
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-site-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const env = { SITE_FOLDER: folder, CELERY_BROKER_URL: redisUrl };
+  const site = (source: string): string =>
+    execFileSync(python, ['-B', '-c', `from own_store import *; ${source}`], { cwd: workdir, env, encoding: 'utf8' });
+  site(prepare);
+  // As many do, it names a broker of its own, and does not quote its arguments.
+  const script = `echo ran >> ${folder}/starts\nexport SITE_FOLDER=${folder} CELERY_BROKER_URL=${redis.url(9)}\nexec $@`;
+  writeFileSync(join(folder, 'entrypoint'), script);
+  const celery = { app: 'own_store', keep: ['ResultBackend' as const, 'Entrypoint' as const] };
+  const entrypoint = ['/bin/sh', join(folder, 'entrypoint')];
+  const pod = await startCeleryPod({ python, workdir, redisUrl, celery, entrypoint });
+  const workflows = await CeleryWorkflows.open(redisUrl, 'celery');
+  try {
+    const lease = (): Promise<string | null> => workflows.redis.get(`arp:w:${pod.uid}.1`);
+    await expect.poll(async () => (await lease()) ?? pod.process.output()).toContain('"concerns"');
+    // Every worker names the queues of its app.
+    expect(await lease()).toContain('"concerns": {"QueueMissing": ["celery"]}');
+    const native = 'from celery import chord; print(chord([price.s(1), price.s(2)], total.s())().get(timeout=120))';
+    expect(site(native)).toBe('6\n');
+    expect(await workflows.redis.keys('celery-task-meta-????????-????-4*')).toEqual([]);
+
+    const prices = [1, 2].map((n) => ({ task: 'price', args: [n] }));
+    const { result, summary } = await workflows.run({ chain: [{ group: prices }, { task: 'total' }] });
+    expect(result).toBe('6');
+    const taskId = summary.steps.find(({ task }) => task === 'total')?.taskId ?? '';
+    expect(site(`print(app.AsyncResult('${taskId}').result)`)).toBe('6\n');
+
+    const failed = await workflows.run({ chain: [{ task: 'decline' }], linkError: [{ task: 'refund' }] });
+    expect(failed.summary).toMatchObject({ why: { type: 'ValueError' }, handlers: [{ state: 'Succeeded' }] });
+    expect(readFileSync(join(folder, 'refunds'), 'utf8')).toBe(`${failed.summary.why?.taskId ?? ''}\n`);
+    expect(readFileSync(join(folder, 'starts'), 'utf8')).toBe('ran\n');
+  } finally {
+    workflows.close();
+    await pod.stop(0);
+  }
+});
+
+test('the image for tests is not made from a virtual environment that is active', async () => {
+  const python = await celeryPython({});
+  const { packages, scripts } = await placesOf(python);
+  expect([packages, scripts].filter((path) => path.startsWith(join(python, '../..')))).toEqual([]);
+});

@@ -1,0 +1,42 @@
+"""An app that keeps its results in its own database, whose place it knows only through the entrypoint of its image."""
+
+import os
+
+from celery import Celery
+
+folder = os.environ['SITE_FOLDER']
+app = Celery('own_store')
+try:
+    import django
+    from django.conf import settings
+except ImportError:
+    app.conf.update(result_backend=f'file://{folder}', result_serializer='pickle', accept_content=['json', 'pickle'])
+else:
+    settings.configure(
+        INSTALLED_APPS=['django_celery_results'],
+        DATABASES={'default': {'ENGINE': 'django.db.backends.sqlite3', 'NAME': f'{folder}/site.sqlite3'}},
+        CELERY_RESULT_BACKEND='django-db',
+    )
+    django.setup()
+    app.config_from_object('django.conf:settings', namespace='CELERY')
+
+
+@app.task(name='price')
+def price(n):
+    return 2 * n
+
+
+@app.task(name='total')
+def total(prices):
+    return sum(prices)
+
+
+@app.task(name='decline')
+def decline():
+    raise ValueError('declined')
+
+
+@app.task(name='refund')
+def refund(request, _error, _traceback):
+    with open(f'{folder}/refunds', 'a') as file:
+        print(request.id, file=file)
