@@ -159,6 +159,28 @@ test.each<CeleryRelease>(['5.7.0', '5.2.7'])(
   },
 );
 
+test('a task whose connection broke before it became a long one runs once', async () => {
+  const { client, keys, start, send, begun, read } = lab();
+  await start('pod-a', { concurrency: 2, settings: { holdSeconds: 6 } });
+  await send(['wait', 'long']);
+  await until(async () => expect(await begun()).toEqual(['long']));
+  await rabbit.closeConnections();
+  const held = (): Promise<string[]> => client.hkeys(keys.book('here:ml:cpu:pod-a.1').unacked);
+  await until(async () => expect((await held()).join()).toContain('!'));
+  await client.set('open:other', '1');
+  await send(['wait', 'other']);
+  await until(async () => expect(await held()).toEqual(['long.0!']));
+  await client.set('open', '1');
+  await until(async () => expect((await read('pod-a')).taken).toEqual([]));
+  // The worker looks at the copy twice a second, so it has done so by its second next report.
+  for (const next of ['last but one', 'last']) {
+    await client.del(keys.lease('pod-a.1'));
+    await send(['wait', next]);
+    await until(async () => expect(await client.exists(keys.lease('pod-a.1'), `celery-task-meta-${next}`)).toBe(2));
+  }
+  expect(await begun()).toEqual(['long', 'other', 'last but one', 'last']);
+});
+
 test.each(['prefork', 'threads'] as const)(
   'a task that %s has not begun when the connection breaks runs once',
   async (pool) => {

@@ -95,7 +95,8 @@ class HeldMessages:
             with self._books.client.pipeline() as pipe:
                 if done_seconds:
                     now = time.time()
-                    pipe.zremrangebyscore(self._done_key, 0, now).zadd(self._done_key, {tag: now + done_seconds})
+                    pipe.zremrangebyscore(self._done_key, 0, now)
+                    pipe.zadd(self._done_key, {tag.rstrip(RELEASED): now + done_seconds})
                 self._books.remove(pipe, tag)
                 pipe.execute()
         except REDIS_ERRORS:
@@ -103,7 +104,7 @@ class HeldMessages:
         self._tags.discard(tag.rstrip(RELEASED))
 
     def release(self, message: Message) -> None:
-        """Acknowledges the message of a task that still runs. From now on only the books have it."""
+        """Notes that from now on only the books have the message of a task that still runs."""
         tag = message.book_tag
         message.entry = self._books.entry_of(tag)
         with self._books.client.pipeline() as pipe:
@@ -111,8 +112,13 @@ class HeldMessages:
             self._books.remove(pipe, tag)
             pipe.execute()
         message.book_tag = tag + RELEASED
-        Message.ack(message)  # The method of the base class, which is not replaced.
-        self._acknowledged.append((time.monotonic(), tag))
+
+    def acknowledge_released(self, message: Message) -> None:
+        try:
+            Message.ack(message)  # The method of the base class, which is not replaced.
+            self._acknowledged.append((time.monotonic(), message.book_tag.rstrip(RELEASED)))
+        except Exception:  # The connection broke while the task ran, so RabbitMQ has sent a copy.
+            message.has_copy = True
 
     def acknowledge(self, ack: Callable[..., None], message: Message, multiple: bool = False) -> None:
         self._settle(message, lambda: ack(message, multiple), returns=False)
@@ -133,9 +139,10 @@ class HeldMessages:
         if not getattr(message, 'book_tag', None):
             return tell_rabbitmq()
         if message.book_tag.endswith(RELEASED):
-            if returns:
+            has_copy = hasattr(message, 'has_copy')
+            if returns and not has_copy:
                 self._books.client.rpush(self._books.prefix + shared.SEND_AGAIN_KEY, message.entry)
-            return self.remove(message)
+            return self.remove(message, LOST_ACK_SECONDS if has_copy and not returns else 0)
         done_seconds = self._done_seconds
         try:
             tell_rabbitmq()

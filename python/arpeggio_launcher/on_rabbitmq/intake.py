@@ -185,6 +185,7 @@ class RabbitIntake(Intake):
             if is_held and time.monotonic() - message.entered_at >= self._release_seconds:
                 self.held.release(message)
                 self._released.add(request)
+                self.held.acknowledge_released(message)
 
     def _look_at_waiting(self) -> None:
         waiting, self._surplus, self._blocked = self._surplus + self._blocked, [], []

@@ -27,8 +27,10 @@ class Subscriptions:
         return self._stopped_at is None or time.monotonic() - self._stopped_at < IN_FLIGHT_SECONDS
 
     def queue_of(self, message: Message) -> str | None:
+        """None for a message of an earlier connection, and while there is no connection."""
         tag = message.delivery_info.get('consumer_tag')
-        return next((queue for queue, each in list(self.consumer._active_tags.items()) if each == tag), None)
+        tags = list(self.consumer._active_tags.items()) if self.consumer else []
+        return next((queue for queue, each in tags if each == tag), None)
 
     def leave(self, queue: str) -> None:
         tag = self.consumer._active_tags.pop(queue, None)
