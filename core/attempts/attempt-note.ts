@@ -14,7 +14,7 @@ export interface AttemptNote {
   /** By the worker's clock. Of two notes about one task, that of the attempt that began later counts. */
   readonly beganAtMs: number;
   readonly endedAtMs?: number;
-  /** `Raised`, `Retrying`, `Rejected`: the exception and the start of its message. `Stopped`: Celery's reason. */
+  /** `Raised`, `Broken`, `Retrying`, `Rejected`: the exception and the start of its message. `Stopped`: Celery's reason. */
   readonly error?: string;
   /** `Retrying`: when the task is due again. */
   readonly untilMs?: number;
@@ -24,7 +24,7 @@ export interface AttemptNote {
 
 /**
  * `Unstored`: the task ended, and its settings forbid the worker to store a result. `Requeued`: the task put its message
- * back. `Stopped`: it was revoked or had expired.
+ * back. `Stopped`: it was revoked or had expired. `Broken`: it raised within the replacement of a step, which so cannot go on.
  */
 export type AttemptState = keyof typeof keptMs;
 
@@ -44,6 +44,7 @@ export const keptMs = {
   Unstored: dayMs,
   Ignored: dayMs,
   Rejected: dayMs,
+  Broken: dayMs,
   Stopped: dayMs,
   Replaced: 7 * dayMs,
 } as const;

@@ -16,6 +16,7 @@ from typing import Any, Iterator
 from celery.worker import control, request, state
 
 from .app_import import find_app_or_refuse
+from .attempts.observer import expect_end, note_requeue
 from .attempts.replacement import replace_and_mark
 from .attempts.stopping import OwnRevocations
 from .large_values.arguments import restore_task_names
@@ -67,9 +68,12 @@ def _for_the_record_of_attempts(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.worker.request:Request.on_failure', parts.attempts.note_exception)
     yield wrap('celery.worker.request:Request.on_timeout', parts.attempts.note_timeout)
     yield wrap('celery.worker.request:Request._announce_revoked', parts.attempts.note_revoked)
+    yield wrap('celery.worker.request:Request.terminate', expect_end('Stopped'))
+    yield wrap('celery.worker.request:Request.cancel', expect_end('Requeued'))
+    yield wrap('celery.worker.request:Request.reject', note_requeue)
     yield wrap('celery.app.task:Task.replace', replace_and_mark)
     if hasattr(control, '_revoke'):
-        revocations = OwnRevocations()
+        revocations = OwnRevocations(parts.withdrawals)
         yield wrap('celery.worker.control:_revoke', revocations.revoke)
         yield wrap('celery.backends.base:Backend.mark_as_revoked', revocations.store_if_held)
 

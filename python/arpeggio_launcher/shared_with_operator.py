@@ -105,6 +105,7 @@ NOTE_KEPT_MS = {
     "Unstored": 86400000,
     "Ignored": 86400000,
     "Rejected": 86400000,
+    "Broken": 86400000,
     "Stopped": 86400000,
     "Replaced": 604800000,
 }

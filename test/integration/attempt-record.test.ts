@@ -110,6 +110,14 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     );
 
     test.for([
+      { shape: 'failing', want: /no good/ },
+      { shape: 'ending in a group', want: /^\[1, ?2\]$/ },
+      { shape: 'chunks', want: /^\[\[1, ?2\], ?\[3\]\]$/ },
+    ])('a step ends although Celery may store nothing under its id: $shape', async ({ shape, want }, { expect }) => {
+      expect((await workflows.run({ chain: [{ task: 'replace', args: [shape, shape] }] })).result).toMatch(want);
+    });
+
+    test.for([
       { how: 'Ignore', step: { task: 'ignore', args: ['Ignore'] } },
       { how: 'Ignore in its replacement', step: { task: 'replace', args: ['ignoring', 'Ignore in its replacement'] } },
     ])('a task that raises $how runs once, and its step ends', async ({ how, step }, { expect }) => {
@@ -147,7 +155,8 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       const run = await workflows.start({ chain: [{ task: 'replace', args: ['group', 'cancelled'] }] });
       await expect.poll(() => callsOf('cancelled')).toHaveLength(2);
       run.configure({ cancel: true });
-      expect((await run.ended).state).toBe('Cancelled');
+      expect(await run.ended).toMatchObject({ state: 'Cancelled', summary: { notStopped: [] } });
+      expect((await notesOf('wait')).filter(({ attempt }) => attempt === 'Stopped')).not.toEqual([]);
       await expect.poll(async () => (await callsOf('cancelled')).filter(isAlive)).toEqual([]);
     });
 

@@ -8,6 +8,7 @@ type At = Pick<Observation, 'step' | 'member' | 'attempt'>;
 const withoutResult: Partial<Record<AttemptState, string>> = {
   Ignored: 'the task raised Ignore, and so it stored no result',
   Rejected: 'the task raised Reject, and so it stored no result',
+  Broken: 'a task of its replacement failed, and Celery stored no result for the step',
   Unstored: 'the task has ended, and its worker stores no result for it (ignore_result or task_ignore_result)',
 };
 
@@ -28,7 +29,9 @@ export function observeNote({ step, member, attempt }: At, note: AttemptNote): O
   if (note.attempt === 'Retrying') return { ...at, seen: 'Retrying' };
   if (note.attempt === 'Stopped') return { ...at, seen: 'Revoked', failure: revocationOf(note) };
   const why = withoutResult[note.attempt];
-  return why === undefined ? undefined : { ...at, seen: 'Failed', failure: engineFailure('NoResult', why) };
+  if (why === undefined) return undefined;
+  const error = note.error === undefined ? '' : `: ${note.error}`;
+  return { ...at, seen: 'Failed', failure: engineFailure('NoResult', why, error) };
 }
 
 /** As Celery stores it. */

@@ -1,9 +1,10 @@
 import { decodeNote, isNoteText, type AttemptNote } from '#core/attempts/attempt-note.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { decodeTaskId, encodeTaskId, recordIdOf, type TaskIdFields } from '#core/base/task-id.ts';
+import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
 import { endsStep, goesOn, observeNote } from '#core/workflow/decide/observe-note.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { notesOf } from '../ports/attempt-notes.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
@@ -40,7 +41,10 @@ export class HoldersWord {
   /** Acts on the notes about attempts without a result, and returns the attempts that no note accounts for. */
   async unaccounted(silent: readonly Outstanding[]): Promise<readonly Outstanding[]> {
     if (silent.length === 0) return silent;
-    const notes = await this.#notesOf(silent.map(({ id }) => id));
+    const notes = await notesOf(
+      this.#ports,
+      silent.map(({ id }) => id),
+    );
     const ending: Promise<void>[] = [];
     const others = silent.filter(({ id, driver, slot }, index) => {
       const [note, fields] = [notes[index], decodeTaskId(id)];
@@ -71,17 +75,15 @@ export class HoldersWord {
   }
 
   async #hearRevoked(id: string, text: string): Promise<void> {
-    const [note] = await this.#notesOf([id]);
-    if (note?.attempt !== 'Begun') this.#parts.deliver(id, text);
+    const [note] = await notesOf(this.#ports, [id]);
+    // Nobody repeats Replaced, so only the grace period of a cancel bounds the wait for its tasks.
+    const isCancelled = this.#parts.find(decodeTaskId(id)?.run48 ?? '')?.run.view.state.cancelled !== '';
+    if (!(isCancelled ? goesOn(note) : note?.attempt === 'Begun')) this.#parts.deliver(id, text);
   }
 
   #observe(fields: TaskIdFields, note: AttemptNote): void {
     const [driver, observation] = [this.#parts.find(fields.run48), observeNote(fields, note)];
     if (observation !== undefined && driver?.run.identity.round === fields.round) driver.observe(observation);
-  }
-
-  async #notesOf(ids: readonly string[]): Promise<readonly (AttemptNote | undefined)[]> {
-    return (await this.#ports.results.read(ids.map((id) => recordIdOf(id) ?? id))).map(decodeNote);
   }
 
   #inBackground(work: Promise<void>): void {

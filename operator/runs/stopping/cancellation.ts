@@ -1,6 +1,9 @@
 import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
+import { goesOn } from '#core/workflow/decide/observe-note.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
+import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { notesOf } from '../ports/attempt-notes.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
@@ -17,11 +20,11 @@ const askAgainMs = 5_000;
  */
 export class Cancellation {
   readonly #driver: DrivenRun;
-  readonly #ports: Pick<RunPorts, 'broker' | 'log' | 'clock'>;
+  readonly #ports: Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results'>;
   #askedAtMs: number | undefined;
   #isBusy = false;
 
-  constructor(driver: DrivenRun, ports: Pick<RunPorts, 'broker' | 'log' | 'clock'>) {
+  constructor(driver: DrivenRun, ports: Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results'>) {
     this.#driver = driver;
     this.#ports = ports;
   }
@@ -48,7 +51,7 @@ export class Cancellation {
   async #pass(): Promise<number | undefined> {
     const members = outstandingOf(this.#driver).filter(({ role }) => role === 'Member');
     if (members.length === 0) return undefined;
-    const withdrawn = await withdraw(members, this.#ports);
+    const withdrawn = await withdraw(await this.#mayWait(members), this.#ports);
     for (const each of withdrawn) this.#end(each, 'Cancelled', 'its message was taken back from the queue');
     const gone = new Set(withdrawn);
     const running = members.filter((each) => !gone.has(each));
@@ -64,6 +67,16 @@ export class Cancellation {
       this.#end(each, 'Unstoppable', `it was asked to stop and had not ${limits.stopGraceSeconds} s later`);
     }
     return undefined;
+  }
+
+  /** Leaves out the tasks of which a worker says that they go on. No queue and no worker has a replaced task's id. */
+  async #mayWait(members: readonly Outstanding[]): Promise<readonly Outstanding[]> {
+    const { slots } = this.#driver.run.view.state;
+    const running = members.filter(({ slot }) => slotStateAt(slots, slot) === 'Running');
+    const ids = running.map(({ id }) => id);
+    const notes = await notesOf(this.#ports, ids).catch(() => []);
+    const goingOn = new Set(running.filter((_, index) => goesOn(notes[index])));
+    return members.filter((each) => !goingOn.has(each));
   }
 
   async #ask(running: readonly Outstanding[]): Promise<void> {

@@ -13,7 +13,7 @@ import { msUntilDeadline } from '../run/asked-change.ts';
  */
 const longestMs = 24 * 3_600_000;
 
-export interface AlarmPorts extends Pick<RunPorts, 'broker' | 'log' | 'clock'> {
+export interface AlarmPorts extends Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results'> {
   /** The clock of the run's Redis. */
   readonly storeClock: Pick<StoreClock, 'nowMs'>;
 }

@@ -20,7 +20,10 @@ OBEYS_MESSAGE = hasattr(trace, 'get_actual_ignore_result')
 
 
 class AttemptObserver:
-    """A request has the attribute `arpeggio_attempt` from its start on, and `arpeggio_ends` once it is ending."""
+    """A request has the attribute `arpeggio_attempt` from its start on, and `arpeggio_ends` once it is ending.
+
+    `arpeggio_state` says how it ends where Celery's own calls do not.
+    """
 
     def __init__(self, record: Record, intake: Intake, node_name: str) -> None:
         self._record = record
@@ -38,7 +41,8 @@ class AttemptObserver:
         if not hasattr(request, 'arpeggio_ends'):
             request.arpeggio_ends = True
             is_unstored = request.task.ignore_result and not (OBEYS_MESSAGE and _asks_for_result(request))
-            self._record.ended(self._attempt_of(request), 'Unstored' if is_unstored else 'Returned')
+            state = getattr(request, 'arpeggio_state', 'Unstored' if is_unstored else 'Returned')
+            self._record.ended(self._attempt_of(request), state)
         return task_ready(request, *args, **kwargs)
 
     def note_exception(
@@ -71,7 +75,10 @@ class AttemptObserver:
         try:
             return finish()
         finally:
-            self._record.ended(self._attempt_of(request), state, **details)
+            is_back = getattr(request, 'arpeggio_state', None) == 'Requeued'
+            if state == 'Raised' and _breaks_replacement(request, details['error']):
+                state = 'Broken'
+            self._record.ended(self._attempt_of(request), 'Requeued' if is_back else state, **details)
 
     def _attempt_of(self, request: Request) -> Attempt:
         if not hasattr(request, 'arpeggio_attempt'):
@@ -87,6 +94,34 @@ class AttemptObserver:
             request.arpeggio_attempt = Attempt(note, replaced_step_of(request))
         attempt: Attempt = request.arpeggio_attempt
         return attempt
+
+
+def expect_end(state: str) -> Callable[..., Any]:
+    """For the functions that end a running task. With greenlets, Celery then hears that the task has returned."""
+
+    def end(original: Callable[..., Any], request: Request, *args: Any, **kwargs: Any) -> Any:
+        if not request.time_start or hasattr(request, 'arpeggio_state'):
+            return original(request, *args, **kwargs)
+        request.arpeggio_state = state
+        try:
+            return original(request, *args, **kwargs)
+        except NotImplementedError:  # A pool of threads: the task goes on.
+            del request.arpeggio_state
+            raise
+
+    return end
+
+
+def note_requeue(reject: Callable[..., None], request: Request, requeue: bool = False) -> None:
+    if requeue and not request.acknowledged:
+        request.arpeggio_state = 'Requeued'
+    reject(request, requeue)
+
+
+def _breaks_replacement(request: Request, error: str) -> bool:
+    """Celery does not always hand an error on to the end of a chain. A chord reports it once all members have ended."""
+    is_retried = error.startswith('WorkerLostError') and getattr(request.task, 'retry_on_worker_lost', False)
+    return replaced_step_of(request) is not None and not is_retried and not request.chord
 
 
 def _asks_for_result(request: Request) -> bool:

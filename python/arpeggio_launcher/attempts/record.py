@@ -16,6 +16,7 @@ from ..servers import REDIS_ERRORS
 from .step_ids import is_step_id, record_id_of
 
 BRIEF_MS = shared.NOTE_KEPT_MS['Begun']
+LATEST_MS = 2**53
 
 
 class Attempt:
@@ -104,7 +105,9 @@ class Record:
                 step_id, note = attempt.step_to_tell(), attempt.note
                 if step_id:
                     keys.append(self._start_of_results + record_id_of(step_id))
-                    args += [_text_of(note), str(note['beganAtMs']), str(shared.NOTE_KEPT_MS[note['attempt']])]
+                    # A replacement comes after the task that it replaced, whatever the clocks of their nodes say.
+                    order = LATEST_MS if attempt.replaced_step else note['beganAtMs']
+                    args += [_text_of(note), str(order), str(shared.NOTE_KEPT_MS[note['attempt']])]
             if notes or len(args) > 1:
                 self._write_notes(keys=keys, args=args)
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any, Callable, Iterator
+from typing import Any, Callable
 
-from celery import Task
-from celery.canvas import Signature, group, maybe_signature
+from celery import Celery, Task
+from celery.canvas import Signature, chunks, maybe_signature, xmap, xstarmap
 from celery.exceptions import Ignore
 
 from .. import shared_with_operator as shared
@@ -20,8 +20,8 @@ def replace_and_mark(replace: Callable[..., Any], task: Task, sig: Signature) ->
     request, name = task.request, sig.get('task')
     step_id = request.id if is_step_id(request.id) else request.get(shared.REPLACES_HEADER)
     if step_id and not request.is_eager:
-        values = {key: request.get(key) for key in VALUE_HEADERS if request.get(key)}
-        sig = marked(sig, task, step_id, values if shared.VALUES_ABOVE_HEADER in values else {})
+        values = {key: request.get(key) for key in VALUE_HEADERS} if request.get(shared.VALUES_ABOVE_HEADER) else {}
+        sig = Marker(task.app, step_id).marked(_ending_in_one_task(task.app, sig), values)
     try:
         return replace(task, sig)
     except Ignore as ignore:
@@ -29,33 +29,49 @@ def replace_and_mark(replace: Callable[..., Any], task: Task, sig: Signature) ->
         raise
 
 
-def marked(sig: Signature, task: Task, step_id: str, value_headers: dict[str, Any]) -> Signature:
-    if isinstance(sig, group):
-        # Celery would add this task itself, where it could not be marked.
-        sig |= task.app.tasks['celery.accumulate'].s(index=0)
-    for leaf, is_last in _leaves(sig, task, is_last=True):
-        headers = {**(leaf.options.get('headers') or {}), shared.REPLACES_HEADER: step_id}
-        leaf.options['headers'] = {**headers, **value_headers} if is_last else headers
+class Marker:
+    def __init__(self, app: Celery, step_id: str) -> None:
+        self._app = app
+        self._step_id = step_id
+
+    def marked(self, given: Signature, headers_of_last: dict[str, Any]) -> Signature:
+        """A copy with headers on all its tasks. The application may use its own signatures again."""
+        sig = _plain(self._app, given)
+        if sig.subtask_type == 'chord':
+            is_one = isinstance(sig.tasks, Signature)
+            sig.kwargs['header'] = self.marked(sig.tasks, {}) if is_one else self._all_marked(sig.tasks, {})
+            sig.kwargs['body'] = sig.body and self.marked(sig.body, headers_of_last)
+        elif sig.subtask_type in ('chain', 'group'):
+            sig.kwargs['tasks'] = self._all_marked(sig.tasks, headers_of_last if sig.subtask_type == 'chain' else {})
+        else:
+            own = sig.options.get('headers') or {}
+            sig.options['headers'] = {**own, shared.REPLACES_HEADER: self._step_id, **headers_of_last}
+        return sig
+
+    def _all_marked(self, tasks: Any, headers_of_last: dict[str, Any]) -> list[Signature]:
+        parts = list(tasks)
+        return [self.marked(part, headers_of_last if at == len(parts) else {}) for at, part in enumerate(parts, 1)]
+
+
+def _ending_in_one_task(app: Celery, given: Signature) -> Signature:
+    """A group has no result under the id of the step. Celery adds this task too, but not in all cases and releases."""
+    sig = _plain(app, given)
+    if sig.subtask_type == 'group':
+        return sig | app.tasks['celery.accumulate'].s(index=0)
+    if sig.subtask_type == 'chain' and sig.tasks:
+        sig.kwargs['tasks'] = [*sig.tasks[:-1], _ending_in_one_task(app, sig.tasks[-1])]
     return sig
 
 
-def _leaves(sig: Signature, task: Task, is_last: bool) -> Iterator[tuple[Signature, bool]]:
-    """The tasks of a canvas, each with whether its result is that of the whole."""
-    kind = sig.subtask_type
-    if kind not in ('chain', 'group', 'chord'):
-        yield sig, is_last
-        return
-    for at, part in enumerate(_parts(sig, task), start=1):
-        yield from _leaves(part, task, is_last and kind == 'chain' and at == len(sig.tasks))
-    if kind == 'chord' and sig.body is not None:
-        sig.kwargs['body'] = maybe_signature(sig.body, app=task.app)
-        yield from _leaves(sig.body, task, is_last)
-
-
-def _parts(sig: Signature, task: Task) -> list[Signature]:
-    """Parts may be plain dictionaries or come from a generator. Marks must be on those that Celery will send."""
-    if isinstance(sig.tasks, Signature):
-        return [sig.tasks]
-    parts = [maybe_signature(each, app=task.app) for each in sig.tasks]
-    sig.kwargs['header' if sig.subtask_type == 'chord' else 'tasks'] = parts
-    return parts
+def _plain(app: Celery, given: Signature) -> Signature:
+    """A copy. Chunks and maps would be sent without their ids and headers, so they become what they stand for."""
+    sig = maybe_signature(given, app=app)
+    if isinstance(sig, chunks):
+        return sig.group()
+    if isinstance(sig, (xmap, xstarmap)):
+        call = {'task': sig.kwargs['task'], 'it': list(sig.kwargs['it'])}
+        options = {'route_name': call['task']['task'], **sig.options}
+        return Signature(sig.task, (), call, options, immutable=True, app=app)
+    copy = sig.clone()
+    copy.kwargs = dict(copy.kwargs)
+    return copy

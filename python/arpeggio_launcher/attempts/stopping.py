@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import signal
-from typing import Any, Callable
+from typing import Any, Callable, Iterable
 
 from celery.backends.base import Backend
 from celery.worker import state
@@ -26,25 +26,48 @@ class Withdrawals:
         self._books = books
         self._orders = orders
 
+    def among(self, ids: Iterable[str]) -> set[str]:
+        asked = list(set(ids))
+        with self._books.client.pipeline(transaction=False) as pipe:
+            for each in asked:
+                pipe.zscore(self._books.prefix + WITHDRAWN_KEY, each)
+            return {each for each, score in zip(asked, pipe.execute()) if score is not None}
+
     def includes(self, request: Request) -> bool:
-        if not self._orders.has_withdrawn:
-            return False
-        key, ids = self._books.prefix + WITHDRAWN_KEY, {request.id, replaced_step_of(request) or request.id}
-        return any(self._books.client.zscore(key, each) is not None for each in ids)
+        return self._orders.has_withdrawn and bool(self.among({request.id, _step_of(request)}))
 
     def stop_unreached(self, consumer: Consumer) -> None:
         """A worker that shuts down hears no revoke, and the tasks of a replacement have ids that nobody revokes."""
-        for request in snapshot_of(state.active_requests):
-            if (is_shutting_down() or replaced_step_of(request)) and self.includes(request):
-                # Pools of threads cannot end a task. The operator then reports it as not stopped.
-                with contextlib.suppress(NotImplementedError):
-                    request.terminate(consumer.pool, signal.SIGTERM)
+        if not self._orders.has_withdrawn:
+            return
+        unreached = [
+            each for each in snapshot_of(state.active_requests) if is_shutting_down() or replaced_step_of(each)
+        ]
+        withdrawn = self.among(map(_step_of, unreached))
+        for request in [each for each in unreached if _step_of(each) in withdrawn]:
+            if is_shutting_down():
+                _terminate(request, consumer)
+            else:
+                # Only Celery's own loop can be sure that the process has not gone on to another task.
+                consumer.call_soon(_terminate, request, consumer)
+
+
+def _step_of(request: Request) -> str:
+    return replaced_step_of(request) or str(request.id)
+
+
+def _terminate(request: Request, consumer: Consumer) -> None:
+    # Pools of threads cannot end a task. The operator then reports it as not stopped.
+    if request in state.active_requests:
+        with contextlib.suppress(NotImplementedError):
+            request.terminate(consumer.pool, signal.SIGTERM)
 
 
 class OwnRevocations:
-    """Celery 5.6 and later store REVOKED for every id that they are told to end, also if another worker runs it."""
+    """Celery 5.6 and later store REVOKED for every id that they are told to revoke, also if another worker runs it."""
 
-    def __init__(self) -> None:
+    def __init__(self, withdrawals: Withdrawals) -> None:
+        self._withdrawals = withdrawals
         self._is_terminating = False
 
     def revoke(
@@ -59,6 +82,8 @@ class OwnRevocations:
     def store_if_held(
         self, mark: Callable[..., None], backend: Backend, task_id: str, *args: Any, **kwargs: Any
     ) -> None:
-        """Only the holder of a task names its request. Tasks outside Workflows keep Celery's way."""
-        if not (self._is_terminating and kwargs.get('request') is None and is_step_id(task_id)):
+        """Tasks outside Workflows keep Celery's way, and so does a step that a client revokes without terminating."""
+        held = state.requests.get(task_id)
+        is_own = kwargs.get('request') is not None or (held is not None and held not in state.active_requests)
+        if is_own or not is_step_id(task_id) or not (self._is_terminating or self._withdrawals.among([task_id])):
             mark(backend, task_id, *args, **kwargs)

@@ -52,6 +52,9 @@ def length(value):
     return len(value[0] if isinstance(value, list) else value)
 
 
+SHARED = length.si('shared')
+
+
 @app.task(name='replace', bind=True)
 def replace(self, shape, name):
     calls.rpush(f'calls:replace:{name}', os.getpid())
@@ -59,8 +62,14 @@ def replace(self, shape, name):
         'group': lambda: group(wait.s(name) for _ in range(2)),
         'chain': lambda: chain(wait.s(name), wait.s(name)),
         'ignoring': lambda: chain(ignore.s(name), wait.s(name)),
+        'failing': lambda: chain(fail.s(name), group(large.s(), large.s()), length.s()),
+        'ending in a group': lambda: chain(SHARED, group(length.si('a'), length.si('bc'))),
+        'chunks': lambda: length.chunks([('a',), ('bc',), ('def',)], 2),
         'large task': large.s,
         'large group': lambda: group(large.s()),
         'large chain': lambda: chain(large.s(), replace.si('large task', name)),
     }
-    raise self.replace(shapes[shape]())
+    try:
+        raise self.replace(shapes[shape]())
+    finally:
+        assert 'headers' not in SHARED.options

@@ -1,0 +1,11 @@
+import { decodeNote, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { recordIdOf } from '#core/base/task-id.ts';
+import type { RunPorts } from './run-ports.ts';
+
+/** The latest notes of workers about the tasks with these ids, in their order. Throws what the result store throws. */
+export async function notesOf(
+  { results }: Pick<RunPorts, 'results'>,
+  ids: readonly string[],
+): Promise<readonly (AttemptNote | undefined)[]> {
+  return ids.length === 0 ? [] : (await results.read(ids.map((id) => recordIdOf(id) ?? id))).map(decodeNote);
+}
