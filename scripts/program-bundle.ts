@@ -13,7 +13,7 @@ const options: BuildOptions = {
   format: 'esm',
   outExtension: { '.js': '.mjs' },
   banner: { js: esmBanner },
-  define: { ARPEGGIO_PYTHON_SOURCES: JSON.stringify(pythonSources()) },
+  define: { BUNDLED_PYTHON_SOURCES: JSON.stringify(pythonSources()) },
   sourcemap: 'linked',
   sourcesContent: false,
   legalComments: 'none',

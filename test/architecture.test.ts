@@ -80,9 +80,9 @@ describe('the layers', () => {
 
   test('a file that breaks a rule is seen', async () => {
     const forbidden = [
-      { name: 'probe', severity: 'error' as const, from: { path: '^scripts/check[.]ts$' }, to: { path: '^scripts/' } },
+      { name: 'probe', severity: 'error' as const, from: { path: '^scripts/bundle[.]ts$' }, to: { path: '^scripts/' } },
     ];
-    const cruised = await cruise(['scripts/check.ts'], {
+    const cruised = await cruise(['scripts/bundle.ts'], {
       doNotFollow: { path: '.' },
       baseDir: root,
       validate: true,

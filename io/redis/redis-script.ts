@@ -13,7 +13,7 @@ export interface RedisScript {
 /**
  * Makes a script. The first call on a connection sends the source, because the server may be new (a restart, a fail-over).
  * A digest that the server refuses has to be sent again, and commands that were sent later would overtake it. That happens
- * only if a server forgets the script while the connection lasts (SCRIPT FLUSH).
+ * after SCRIPT FLUSH, and to a call that waits while the client connects to a new server.
  */
 export function redisScript(source: string): RedisScript {
   const digest = createHash('sha1').update(source).digest('hex');

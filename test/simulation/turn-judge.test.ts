@@ -9,7 +9,9 @@ function turn(uid: string, nowMs: number, request: object): TurnTaken {
     workflow: { uid, key: uid, canvas: {}, resumedAtMs: -Infinity },
     request: { publishes: [], records: [], ...request },
     after: { ledger: new Map([['q', 1]]), head: { cancelled: '' } },
-    ...{ nowMs, latencyMs: 1, isCalm: true },
+    nowMs,
+    latencyMs: 1,
+    isCalm: true,
   } as unknown as TurnTaken;
 }
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { runChecks, staticChecks } from '../../scripts/checks.ts';
+import { runChecks, staticChecks } from '../checks/checks.ts';
 import { ROOT, runAloud, runByLines } from '../../scripts/command.ts';
 import type { Batch } from './suites.ts';
 import { failuresOf, tallyOf, type Tally, type VitestReport } from './tally.ts';

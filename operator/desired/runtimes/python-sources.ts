@@ -5,11 +5,11 @@ import { join } from 'node:path';
 export type PythonSources = Readonly<Record<string, string>>;
 
 /** Set in a bundle, which has no folder `python/` beside it. */
-declare const ARPEGGIO_PYTHON_SOURCES: PythonSources | undefined;
+declare const BUNDLED_PYTHON_SOURCES: PythonSources | undefined;
 
 /** The Python that runs in the pods of Celery pools, in the order of the paths. */
 export function pythonSources(): PythonSources {
-  if (typeof ARPEGGIO_PYTHON_SOURCES === 'object') return ARPEGGIO_PYTHON_SOURCES;
+  if (typeof BUNDLED_PYTHON_SOURCES === 'object') return BUNDLED_PYTHON_SOURCES;
   const root = join(import.meta.dirname, '../../../python');
   const paths = ['arpeggio_launcher', 'pod_commands'].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`),

@@ -1,5 +1,5 @@
 import { allChecks, runChecks } from './checks.ts';
-import { durationText, endOnSignals } from './command.ts';
+import { durationText, endOnSignals } from '../../scripts/command.ts';
 
 endOnSignals();
 const started = performance.now();

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { durationText, ROOT, runQuietly, type Command, type Outcome } from './command.ts';
+import { durationText, ROOT, runQuietly, type Command, type Outcome } from '../../scripts/command.ts';
 
 const AT_ONCE = 2;
 const REMIND_AFTER_MS = 10_000;
@@ -12,7 +12,7 @@ const format: Command = { name: 'format', argv: ['node', bin('oxfmt'), '--check'
 const generated: Command = { name: 'generated files', argv: ['node', 'scripts/generate.ts', '--check'] };
 const python = (check: string): Command => ({
   name: `Python ${check}`,
-  argv: ['node', 'tools/test-run/python-checks.ts', check],
+  argv: ['node', 'tools/checks/python.ts', check],
 });
 const boundaries: Command = {
   name: 'boundaries',

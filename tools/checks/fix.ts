@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { durationText, ROOT, runAloud, type Command } from './command.ts';
+import { durationText, ROOT, runAloud, type Command } from '../../scripts/command.ts';
 
 const bin = (name: string): string => join(ROOT, 'node_modules', '.bin', name);
 
@@ -7,7 +7,7 @@ const steps: readonly Command[] = [
   { name: 'generated files', argv: ['node', 'scripts/generate.ts'] },
   { name: 'lint', argv: ['node', bin('oxlint'), '--fix'] },
   { name: 'format', argv: ['node', bin('oxfmt')] },
-  { name: 'Python', argv: ['node', 'tools/test-run/python-checks.ts', 'fix'] },
+  { name: 'Python', argv: ['node', 'tools/checks/python.ts', 'fix'] },
 ];
 
 let failed = 0;
