@@ -13,6 +13,7 @@ import { LiveCapacity } from './depths/live-capacity.ts';
 import { AskedPools } from './observed/asked-pools.ts';
 import { StuckPools } from './observed/stuck-pools.ts';
 import { readdressStalled } from './depths/readdressing.ts';
+import { keepSchedules } from './depths/schedule-keeper.ts';
 import type { SilentWorkers } from './lost-workers/silent-workers.ts';
 import { StalledQueues } from './depths/stalled-queues.ts';
 import type { RunsMemory } from './runs/memory/runs-memory.ts';
@@ -88,6 +89,7 @@ export function openTermParts(surroundings: TermSurroundings): TermParts {
   const stalled = new StalledQueues(depths, () => timers.nowMs());
   const workers = watchWorkers({ ...surroundings, depths, timers });
   const stopReaddressing = readdressStalled({ depths, stalled, connections, reflectors, log });
+  const stopKeeping = keepSchedules({ depths, connections, reflectors, timers, log });
   return {
     engines,
     depths,
@@ -96,6 +98,7 @@ export function openTermParts(surroundings: TermSurroundings): TermParts {
     stalled,
     ...defined({ silent: workers.silent, unwanted: workers.unwanted }),
     close: () => {
+      stopKeeping();
       stopReaddressing();
       stalled.close();
       engines.close();

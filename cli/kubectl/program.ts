@@ -69,7 +69,7 @@ export function programOf(terminal: Pick<Terminal, 'out' | 'err'>, act: Act): Co
   for (const option of clusterOptions) program.addOption(option);
   program
     .description('Runs of arpeggio.dev: what they do, why they wait, and what to do about it')
-    .option('-A, --all-namespaces', 'all namespaces, where a command lists')
+    .option('-A, --all-namespaces', 'all namespaces, where a command lists, and for unschedule')
     .option('--no-color', 'no colours (also: NO_COLOR=1)')
     .version(version(), '-v, --version')
     .configureHelp({ showGlobalOptions: true })

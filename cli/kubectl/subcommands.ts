@@ -151,6 +151,13 @@ const fleet: readonly Subcommand[] = [
     load: async () => (await import('./fleet/dead-letters.ts')).handleDead,
   },
   {
+    usage: 'unschedule [queues...]',
+    summary: 'return messages that wait for their eta to their queues, before Arpeggio is removed; default: all queues',
+    options: [],
+    names: 'queue',
+    load: async () => (await import('./fleet/unschedule.ts')).unschedule,
+  },
+  {
     usage: 'top',
     summary: 'the busiest pools, the fullest queues and the runs under way, on one screen',
     options: [],

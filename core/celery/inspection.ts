@@ -12,10 +12,14 @@ export function inspectRequest(
   return { method, arguments: inspectArguments(method, ids), destination: undefined, pattern: undefined, reply };
 }
 
+/** An argument of `scheduled`: the worker leaves out the broker's schedule. Celery's own workers ignore it. */
+export const heldOnlyArgument = 'arpeggio_held_only';
+
 /** The arguments of a question about these tasks. */
 export function inspectArguments(method: InspectMethod, ids: ReadonlySet<string>): Readonly<Record<string, unknown>> {
   // With `safe`, the reply holds the first 1,024 characters of the arguments' repr instead of the arguments themselves.
   if (method === 'active') return { safe: true };
+  if (method === 'scheduled') return { [heldOnlyArgument]: true };
   return method === 'query_task' ? { ids: [...ids] } : {};
 }
 

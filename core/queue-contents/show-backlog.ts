@@ -21,4 +21,11 @@ export const backlogColumns: readonly Column<Backlog>[] = [
   { name: 'Waiting', type: 'integer', description: 'Tasks that no worker has taken.', cell: ({ waiting }) => waiting },
   { name: 'Dead', type: 'integer', description: 'Dead letters.', cell: ({ dead }) => dead },
   { name: 'Queue', priority: 1, description: 'The name on the wire.', cell: ({ queueName }) => queueName },
+  {
+    name: 'Scheduled',
+    priority: 1,
+    type: 'integer',
+    description: 'Messages that wait for their eta.',
+    cell: ({ scheduled }) => scheduled,
+  },
 ];

@@ -122,6 +122,12 @@ export const taskQueueSpecSchema = z
       .describe(
         "How many tasks of this queue may start in a second, minute or hour, across all pods: 10/s, 5/m or 100/h. The starts are evenly spaced. The limit is for the whole queue, whereas Celery's rate_limit is for each worker.",
       ),
+    etaWaitsIn: z
+      .enum(['Redis', 'Worker'])
+      .exactOptional()
+      .describe(
+        'Where a message waits for its eta or countdown. Redis, the default: in a schedule, where it needs no pod. Worker: in the memory of a worker, as in Celery, where it passes paused and rateLimit. A change to Worker returns all scheduled messages to the queue.',
+      ),
     largeValues: largeValuesSchema.exactOptional(),
     deadLetters: deadLettersSchema.exactOptional(),
     weight: z
@@ -191,7 +197,7 @@ export const taskQueueStatusSchema = z
     scheduled: count()
       .exactOptional()
       .describe(
-        'Tasks of Workflows that wait for their countdown, their eta or the backoff of a retry. Absent while it is not known.',
+        "Tasks that wait for their countdown, their eta or a retry. They do not count towards scaling. Messages in Celery's delay queues on RabbitMQ are unknown and not included. Absent while it is not known.",
       ),
     oldestSince: timestamp()
       .exactOptional()

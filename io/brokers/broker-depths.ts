@@ -1,4 +1,5 @@
 import type { WorkReport } from '#core/scaling/task-time.ts';
+import type { ScheduleReading } from './schedule.ts';
 
 /** The messages of one queue that one worker process has claimed and not finished. */
 export interface TakenMessages {
@@ -45,6 +46,8 @@ export interface BrokerDepths {
   readonly listeners?: ReadonlyMap<string, number>;
   /** The number of dead letters, by queue. Queues without any are missing. */
   readonly dead: ReadonlyMap<string, number>;
+  /** The messages that wait for their eta. */
+  readonly schedule?: ScheduleReading;
   /** The Redis lists that contain messages with a priority, by queue. */
   readonly lists: ReadonlyMap<string, readonly string[]>;
   /** Queues with messages in Redis lists that the queue's Celery workers do not read. */

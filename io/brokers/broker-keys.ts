@@ -101,6 +101,11 @@ export class BrokerKeys {
     return `${this.#prefix}arp:marked`;
   }
 
+  /** What the keys of the schedule begin with: messages that wait for their eta (`redis/schedule-script.ts`). */
+  get schedule(): string {
+    return `${this.#prefix}arp:eta:`;
+  }
+
   /** Tasks that workers took recently and do not know: `[queue, task, pod UID]`, by the time of the question. */
   get unknownTasks(): string {
     return `${this.#prefix}arp:unknown`;

@@ -3,6 +3,7 @@ import type { Suspicion } from '#core/celery/suspicion.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
 import type { Census } from './census.ts';
+import type { WorkerSchedule } from './schedule.ts';
 
 /** A message to be sent to a queue. */
 export interface Publication {
@@ -91,13 +92,13 @@ export interface Broker {
   /** The number of waiting messages, by queue. A queue that does not exist has none. */
   waiting(queues: readonly string[]): Promise<ReadonlyMap<string, number>>;
   /**
-   * Returns those of the ids whose message waits in the queue or was claimed by a worker. Returns all of them if a
-   * priority list is too long to be read whole (10,000 messages, 64 MiB).
+   * Returns those of the ids whose message waits in the queue or the schedule, or was claimed by a worker. Returns all
+   * of them if a priority list is too long to be read whole (10,000 messages, 64 MiB).
    */
   find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>>;
   /**
-   * Removes the waiting messages with these ids and returns the ids that it removed. Claimed messages stay with their
-   * workers.
+   * Removes the waiting and the scheduled messages with these ids and returns the ids that it removed. Claimed messages
+   * stay with their workers.
    *
    * If a priority list is too long to be read whole (10,000 messages, 64 MiB), the ids that were not found are marked,
    * and Celery's workers are told to revoke them. No worker then runs them, and their results say REVOKED.
@@ -166,6 +167,8 @@ export interface Consumer {
   claim(most: number, atWork?: number): Promise<readonly Delivery[]>;
   /** Whether the latest claim returned nothing because this pod rests: it is to be removed soon. */
   readonly isResting: boolean;
+  /** Absent if the broker lives in the worker's process. The worker then keeps messages until their eta. */
+  readonly schedule?: WorkerSchedule;
   /**
    * Performs settlements, in one request if the broker can. If results are stored elsewhere, the store may refuse a
    * single one after other parts are done. Publications that were sent are not sent again when these settlements are

@@ -6,6 +6,7 @@ import type { BrokerDepths, DepthsWanted } from './broker-depths.ts';
 import type { CanvasBroker } from './canvas-broker.ts';
 import type { OutboxEntry } from './outbox-entry.ts';
 import type { QueueContents } from './queue-contents.ts';
+import type { OperatorSchedule } from './schedule.ts';
 import type { AnswerWhereKnown } from './task-places.ts';
 
 export interface QueueWish {
@@ -56,6 +57,7 @@ export interface OperatorBroker extends Pick<
   'find' | 'withdraw' | 'revoke' | 'ask' | 'retire' | 'takeBack' | 'rest' | 'resume' | 'setRules'
 > {
   readonly traits: BrokerTraits;
+  readonly schedule: OperatorSchedule;
   /** Sends messages that the store of a run kept for this broker. */
   publish(entries: readonly OutboxEntry[]): Promise<void>;
   readDepths(wanted: DepthsWanted): Promise<BrokerDepths>;

@@ -31,9 +31,13 @@ export interface RemovableEntry extends PlacedEntry {
   readonly remove: () => Promise<boolean>;
 }
 
-/** `count` and `purge` cover all waiting messages. `read` and `find` do so only with `BrokerTraits.canListWaiting`. */
+/**
+ * `count` and `purge` cover all waiting messages. `read` and `find` do so only with `BrokerTraits.canListWaiting`. With
+ * every broker they go on with the messages in the schedule, which `count` leaves out.
+ */
 export interface WaitingMessages extends QueueEntries {
-  /** Drops all waiting messages. Claimed messages and dead letters stay. */
+  countScheduled(): Promise<number>;
+  /** Drops all waiting and scheduled messages. Claimed messages and dead letters stay. */
   purge(): Promise<void>;
 }
 

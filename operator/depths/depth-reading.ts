@@ -1,5 +1,6 @@
 import { isNextSoon } from '#core/scaling/starting-soon.ts';
 import type { AskedTask, StoredRules, TakenMessages, WorkerLease } from '#io/brokers/broker-depths.ts';
+import type { ScheduleReading } from '#io/brokers/schedule.ts';
 
 /** The last observation of one connection's queues, by their wire names. */
 export interface DepthReading {
@@ -7,6 +8,8 @@ export interface DepthReading {
   readonly held: ReadonlyMap<string, number>;
   /** Tasks of workflows whose time has not come, by queue. Absent when unknown. */
   readonly scheduled?: ReadonlyMap<string, number>;
+  /** The messages that wait for their eta in the broker's schedule. */
+  readonly schedule?: ScheduleReading;
   /** How many messages the workers of WorkerPools have taken so far, by queue. */
   readonly takenEver?: ReadonlyMap<string, number>;
   /** Queues from which workers outside of WorkerPools take, as far as it was seen. */
@@ -49,11 +52,11 @@ export function changedQueues(before: DepthReading | undefined, after: DepthRead
 }
 
 function isAlike(queue: string, before: DepthReading, after: DepthReading): boolean {
-  const [one, other] = [before, after].map(({ waiting, held, scheduled, dead, full, rules }) => {
+  const [one, other] = [before, after].map(({ waiting, held, scheduled, schedule, dead, full, rules }) => {
     const rule = rules?.get(queue);
     // Pods for the next task have to start in time, although nothing else happens on the queue.
     const isSoon = isNextSoon(rule?.nextInMs ?? 0);
-    const counts = [waiting, held, scheduled, dead].map((each) => each?.get(queue));
+    const counts = [waiting, held, scheduled, schedule?.counts, dead].map((each) => each?.get(queue));
     return [...counts, full?.has(queue) ?? false, rule?.text, isSoon];
   });
   return one?.every((value, at) => value === other?.[at]) === true;

@@ -3,9 +3,10 @@
 Where several wrappers stand in one line, the first is called first. If a release lacks one of these names, the worker
 does not start, and its pool names it (`CeleryUnsupported`).
 
-Four attributes of single objects are replaced as well: `run` of each task (`large_values/arguments.py`),
+Five attributes of single objects are replaced as well: `run` of each task (`large_values/arguments.py`),
 `store_result` of an app's own result store (`second_result_store.py`),
-`on_task_request` of the consumer (`on_rabbitmq/intake.py`), and `_queue_cycle` of a channel during one request
+`on_task_request` of the consumer (`on_rabbitmq/intake.py`), its `timer` while the handler of a task is made
+(`eta_schedule/early_messages.py`), and `_queue_cycle` of a channel during one request
 (`on_redis/intake.py`). Celery's own signals are connected in `run_worker.py`.
 """
 
@@ -19,6 +20,9 @@ from .app_import import find_app_or_refuse
 from .attempts.observer import expect_end, note_requeue
 from .attempts.replacement import replace_and_mark
 from .attempts.stopping import OwnRevocations
+from .eta_schedule.early_messages import EarlyMessages
+from .eta_schedule.entries import EntriesOnRedis
+from .eta_schedule.remote_control import RemoteControl
 from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
 from .on_rabbitmq.intake import RabbitIntake
@@ -42,6 +46,7 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
         yield from _on_redis(parts.intake)
     if isinstance(parts.intake, RabbitIntake):
         yield from _on_rabbitmq(parts.intake)
+    yield from _for_the_schedule(parts)
     if parts.pod.pool_type == 'prefork':
         yield wrap('celery.concurrency.asynpool:AsynPool.flush', keep_running_jobs)
     if parts.servers.broker_sentinels or parts.servers.results_sentinels:
@@ -122,6 +127,15 @@ def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:
     yield wrap('kombu.pidbox:Mailbox.get_reply_queue', make_exclusive)
     yield rely_on('kombu:Consumer._basic_consume')
     yield rely_on('celery.worker.state:task_reserved')
+
+
+def _for_the_schedule(parts: WorkerParts) -> Iterator[Replacement]:
+    early = EarlyMessages(parts.schedule, parts.entries.entry_for)
+    yield wrap('celery.worker.strategy:default', early.divert_from_timer)
+    yield wrap('kombu.pidbox:Node.handle', RemoteControl(parts.schedule).include_schedule)
+    if isinstance(parts.entries, EntriesOnRedis):
+        yield wrap('kombu.transport.redis:Transport._deliver', parts.entries.note_queue)
+        yield rely_on('kombu.transport.redis:Channel._fanout_queues')
 
 
 def _with_new_task_ready(defaults: tuple[Any, ...]) -> tuple[Any, ...]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import os
 import sys
@@ -18,6 +19,7 @@ from .app_routes import AppRoutes
 from .books_of_held_messages import open_books
 from .celery_replacements import replacements_for
 from .devices import Devices
+from .eta_schedule.due_sender import DueSender
 from .hang_guard import HangGuard
 from .image_check import refuse_release
 from .intake import is_shutting_down
@@ -51,7 +53,8 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
         replace_all(replacements)
         _connect_signals(parts)
         sys.argv = command_of(pod, words)
-        return celery_program.main()
+        with contextlib.closing(parts.schedule):
+            return celery_program.main()
     finally:
         clear_online_mark()
         parts.record.write()
@@ -94,6 +97,7 @@ def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
     mark_online()
     _start_thread(_keep_in_touch, parts, sender)
     _start_thread(parts.record.write_for_ever)
+    _start_thread(parts.schedule.release_for_ever, DueSender(sender.app).send if parts.servers.is_rabbitmq else None)
     _start_thread(watch_for_stall, parts.intake, sender, parts.pod.options.get('idleSeconds') or 30)
 
 

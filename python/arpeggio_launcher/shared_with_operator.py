@@ -203,3 +203,266 @@ local function noteStarts(key, queue, time, book, tags)
   end
 end
 """
+
+# Messages that wait for their eta (io/brokers/redis/schedule-script.ts)
+HELD_ONLY_ARGUMENT = "arpeggio_held_only"
+SCHEDULE_LUA = r"""
+local function ring(bell)
+  redis.call('LPUSH', bell, '1')
+  redis.call('LTRIM', bell, 0, 63)
+end
+
+local prefix = ARGV[1]
+local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
+local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
+local time = redis.call('TIME')
+local now = time[1] * 1000 + time[2] / 1000
+local function whole(number) return string.format('%.0f', math.ceil(number)) end
+local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
+local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
+local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
+local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
+local function noteFirst(queue)
+  local _, due, lent = keysOf(queue)
+  local first = firstOf(due)
+  if first < math.huge and isOff(queue) then first = 0 end
+  first = math.min(first, firstOf(lent))
+  if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
+end
+local function named(start)
+  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, 200)
+end
+local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
+local function read(queue, mark)
+  local entry = redis.call('HGET', (keysOf(queue)), mark)
+  if not entry then return end
+  local at = string.find(entry, '\n', 1, true)
+  local head = cjson.decode(string.sub(entry, 1, at - 1))
+  return string.sub(entry, at + 1), head[1], head[2]
+end
+local function remove(queue, mark, name)
+  local entries, due, lent = keysOf(queue)
+  if name then redis.call('ZREM', names, name) end
+  redis.call('HDEL', entries, mark)
+  return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
+end
+local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
+local function markFor(queue, start)
+  for _, name in ipairs(named(start)) do
+    local mark, home = placeIn(name)
+    if home == queue then return mark end
+  end
+  local mark = start
+  repeat mark = string.sub(redis.sha1hex(mark), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
+  return mark
+end
+local function put(queue, list, start, delayMs, text)
+  local entries, due, lent = keysOf(queue)
+  local mark = markFor(queue, start)
+  local name = start .. '\n' .. mark .. '\n' .. queue
+  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
+  redis.call('ZADD', names, 0, name)
+  redis.call('ZADD', due, whole(now + delayMs), mark)
+  -- The message may come back before its sender has confirmed it. The confirmation must not remove it then.
+  redis.call('ZREM', lent, mark)
+  noteFirst(queue)
+end
+-- Taking the message counted as a start for the rate limit, but its task has not begun.
+local function giveStartBack(queue)
+  local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
+  local key = rules .. ':next:' .. queue
+  if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
+end
+local function isRevoked(id)
+  return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
+end
+
+local operations = {}
+
+-- The two keys of the worker's books, then for each message: queue, list, id, copy, tag (empty if it is not in the
+-- books), milliseconds until it is due, text. Returns a verdict for each.
+function operations.store()
+  local books, index, verdicts = ARGV[3], ARGV[4], {}
+  for i = 5, #ARGV, 7 do
+    local queue, list, id, copy, tag, delayMs, text = unpack(ARGV, i, i + 6)
+    local verdict = isRevoked(id) and 'Revoked' or isOff(queue) and 'Off' or 'Stored'
+    verdicts[#verdicts + 1] = verdict
+    if verdict == 'Stored' then
+      local wasHeld = tag ~= '' and redis.call('HDEL', books, tag) == 1
+      if wasHeld then
+        redis.call('ZREM', index, tag)
+        giveStartBack(queue)
+      end
+      -- On Redis, a message that has left the books is in its queue or here already.
+      if wasHeld or list == '' then put(queue, list, cjson.encode(id) .. '\n' .. cjson.encode(copy), delayMs, text) end
+    end
+  end
+  return verdicts
+end
+
+-- The queues, or none for all. Returns the milliseconds until the next message is due or -1, the receipt for confirm,
+-- and for each lent message: queue, mark, text, 1 if it was lent before.
+function operations.release()
+  local wanted = #ARGV > 2 and {unpack(ARGV, 3)} or redis.call('ZRANGEBYSCORE', queues, '-inf', now, 'LIMIT', 0, 20)
+  local left, bytes, receipt, loans, first = 200, 0, whole(now + 30000), {}, math.huge
+  local function move(queue, from, upTo)
+    local _, due, lent = keysOf(queue)
+    for _, mark in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, left)) do
+      if bytes > 2097152 then return end
+      local text, name, list = read(queue, mark)
+      left, bytes = left - 1, bytes + #(text or '')
+      if list == '' then
+        redis.call('ZREM', due, mark)
+        redis.call('ZADD', lent, receipt, mark)
+        loans[#loans + 1] = {queue, mark, text, from == lent and 1 or 0}
+      elseif list and type(redis.pcall('LLEN', list)) ~= 'number' then
+        redis.call('ZREM', due, mark)
+        redis.call('ZADD', lent, whole(now + 1000), mark)
+      else
+        -- The removal comes first: a server that is full lets a script go on once it has written.
+        remove(queue, mark, name)
+        if list then redis.call('LPUSH', list, text) end
+      end
+    end
+  end
+  for _, queue in ipairs(wanted) do
+    if (tonumber(redis.call('ZSCORE', queues, queue)) or math.huge) <= now then
+      local _, due, lent = keysOf(queue)
+      move(queue, lent, now)
+      move(queue, due, isOff(queue) and '+inf' or now)
+      noteFirst(queue)
+      ring(prefix .. 'arp:bell:' .. queue)
+    end
+    first = math.min(first, tonumber(redis.call('ZSCORE', queues, queue)) or math.huge)
+  end
+  return {inMs(#ARGV > 2 and first or firstOf(queues)), receipt, loans}
+end
+
+-- The receipt, then for each lent message: queue, mark, 1 if RabbitMQ has it or 0 if it surely has not.
+function operations.confirm()
+  for i = 4, #ARGV, 3 do
+    local queue, mark, isSent = unpack(ARGV, i, i + 2)
+    local _, due, lent = keysOf(queue)
+    if tonumber(redis.call('ZSCORE', lent, mark)) == tonumber(ARGV[3]) then
+      if isSent == '1' then
+        drop(queue, mark)
+      else
+        redis.call('ZREM', lent, mark)
+        redis.call('ZADD', due, whole(now + 1000), mark)
+      end
+      noteFirst(queue)
+    end
+  end
+end
+
+-- The ids. Their messages are marked and due at once: only a worker can call errbacks and tell a chord.
+function operations.revoke()
+  for i = 3, #ARGV do
+    redis.call('ZADD', revoked, whole(now), ARGV[i])
+    for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
+      local mark, queue = placeIn(name)
+      redis.call('ZADD', marked, time[1], ARGV[i])
+      redis.call('EXPIRE', marked, 604800)
+      redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, mark)
+      noteFirst(queue)
+    end
+  end
+  redis.call('ZREMRANGEBYRANK', revoked, 0, -50001)
+  redis.call('PEXPIRE', revoked, 10800000)
+end
+
+-- The ids. Returns those that have a message here, in any queue: a retry may name another one.
+function operations.find()
+  local found = {}
+  for i = 3, redis.call('EXISTS', names) == 1 and #ARGV or 0 do
+    if named(cjson.encode(ARGV[i]))[1] then found[#found + 1] = ARGV[i] end
+  end
+  return found
+end
+
+-- The ids. Removes their messages, except those that are lent, and returns the ids of the removed ones.
+function operations.withdraw()
+  local found = {}
+  for i = 3, redis.call('EXISTS', names) == 1 and #ARGV or 0 do
+    for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
+      local mark, queue = placeIn(name)
+      if redis.call('ZSCORE', (select(2, keysOf(queue))), mark) then
+        remove(queue, mark, name)
+        noteFirst(queue)
+        found[#found + 1] = ARGV[i]
+      end
+    end
+  end
+  return found
+end
+
+-- The queue, and a mark or nothing for any messages. Returns how many were dropped.
+function operations.drop()
+  local queue, dropped, bytes = ARGV[3], 0, 0
+  local entries, due, lent = keysOf(queue)
+  local from = redis.call('EXISTS', due) == 1 and due or lent
+  for _, mark in ipairs(ARGV[4] and {ARGV[4]} or redis.call('ZRANGE', from, 0, 199)) do
+    if bytes > 2097152 then break end
+    bytes = bytes + redis.call('HSTRLEN', entries, mark)
+    dropped = dropped + drop(queue, mark)
+  end
+  noteFirst(queue)
+  return dropped
+end
+
+-- The queue, and 1 for on or 0 for off.
+function operations.turn()
+  redis.call(ARGV[4] == '1' and 'SREM' or 'SADD', off, ARGV[3])
+  noteFirst(ARGV[3])
+end
+
+-- The queues. Returns the milliseconds until any message is due or -1, (queue, count) of those with messages, and
+-- those that are off.
+function operations.count()
+  local counts, closed = {}, {}
+  for i = 3, redis.call('EXISTS', queues, off) > 0 and #ARGV or 0 do
+    local count = redis.call('HLEN', (keysOf(ARGV[i])))
+    if count > 0 then counts[#counts + 1] = {ARGV[i], count} end
+    if isOff(ARGV[i]) then closed[#closed + 1] = ARGV[i] end
+  end
+  return {inMs(firstOf(queues)), counts, closed}
+end
+
+-- The queue, how many messages to skip, the most messages. Returns (mark, text) of the next ones.
+function operations.read()
+  local queue, found, bytes = ARGV[3], {}, 0
+  local last = ARGV[4] + math.min(ARGV[5], 200) - 1
+  for _, mark in ipairs(redis.call('ZRANGE', (select(2, keysOf(queue))), ARGV[4], last)) do
+    if bytes > 2097152 then break end
+    local text = read(queue, mark) or ''
+    found[#found + 1], bytes = {mark, text}, bytes + #text
+  end
+  return found
+end
+
+-- The queue and a mark. Returns how many messages are due before it and its text, or nothing.
+function operations.get()
+  local rank = redis.call('ZRANK', (select(2, keysOf(ARGV[3]))), ARGV[4])
+  return rank and {rank, read(ARGV[3], ARGV[4]) or ''}
+end
+
+-- A worker's nodename, then its queues. Returns the first texts of those queues for which it speaks at present.
+function operations.inspect()
+  local texts, bytes = {}, 0
+  for i = 4, #ARGV do
+    local speaker = base .. 'speaker:' .. ARGV[i]
+    local marks = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, 999)
+    if marks[1] and (redis.call('GET', speaker) or ARGV[3]) == ARGV[3] then
+      redis.call('SET', speaker, ARGV[3], 'PX', 1000)
+      for _, mark in ipairs(marks) do
+        if #texts == 1000 or bytes > 2097152 then return texts end
+        texts[#texts + 1] = read(ARGV[i], mark) or ''
+        bytes = bytes + #texts[#texts]
+      end
+    end
+  end
+  return texts
+end
+
+return operations[ARGV[2]]()
+"""

@@ -10,6 +10,8 @@ from .attempts.observer import AttemptObserver
 from .attempts.record import Record
 from .attempts.stopping import Withdrawals
 from .books_of_held_messages import Books
+from .eta_schedule.entries import EntriesOnRabbit, EntriesOnRedis
+from .eta_schedule.schedule import Schedule
 from .hang_guard import HangGuard
 from .intake import Intake
 from .large_values.object_store import ObjectStore
@@ -45,6 +47,12 @@ class WorkerParts:
         self.attempts = AttemptObserver(self.record, self.intake, pod.node_name)
         self.withdrawals = Withdrawals(books, orders)
         self.admission = Admission(pod.slots, books, self.withdrawals, self.intake, isolation, self.work)
+        self.schedule = Schedule(books, pod.queues)
+        self.entries = (
+            EntriesOnRabbit(pod.queues, self.intake)
+            if servers.is_rabbitmq
+            else EntriesOnRedis(pod.queues, books.prefix)
+        )
         self.lease = Lease(pod, books, orders, self.intake, isolation, self.work)
 
 

@@ -1,6 +1,7 @@
 import { keptMs, noteLimits, noteTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
 import { limits } from '#core/base/limits.ts';
 import * as largeValue from '#core/celery/large-value.ts';
+import { heldOnlyArgument } from '#core/celery/inspection.ts';
 import { celeryReleases, unfitExitCode } from '#core/celery/launcher-terms.ts';
 import { usualPriorityLists } from '#core/celery/queue-key.ts';
 import { MOST_DEATHS } from '#core/celery/redelivery.ts';
@@ -15,6 +16,7 @@ import { recordBytesKey, recordKey, writeNotesScript } from '#io/attempts/attemp
 import { BrokerKeys, DEAD_LETTERS } from '#io/brokers/broker-keys.ts';
 import { REPORTED } from '#io/brokers/redis/celery-books.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
+import { scheduleScript } from '#io/brokers/redis/schedule-script.ts';
 import { leftValuesKey, valueRunsKey } from '#io/values/redis/value-books.ts';
 
 export const launcherValuesPath = 'python/arpeggio_launcher/shared_with_operator.py';
@@ -91,6 +93,10 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   },
   'The functions with which all workers keep the limits of queues (core/traffic/traffic-script.ts)': {
     QUEUE_RULES_LUA: trafficFunctions,
+  },
+  'Messages that wait for their eta (io/brokers/redis/schedule-script.ts)': {
+    HELD_ONLY_ARGUMENT: heldOnlyArgument,
+    SCHEDULE_LUA: scheduleScript,
   },
 };
 

@@ -53,7 +53,8 @@ function lab() {
 }
 
 test('what a worker holds is counted by queue, and an eta is no work yet', async () => {
-  const { start, send, begun, read } = lab();
+  const { broker, start, send, begun, read } = lab();
+  await broker.schedule.turn('celery', false);
   await start('pod-a', { queues: ['celery', 'other'], concurrency: 2 });
   await send('wait', 'later', { eta: '2100-01-01T00:00:00+00:00' });
   await send('wait', 'one');
@@ -258,7 +259,8 @@ test('a task runs once although the connection to the broker breaks, and its mes
 });
 
 test('a worker that is asked to stop finishes its task, takes no other, and leaves nothing behind', async () => {
-  const { client, start, send, begun } = lab();
+  const { client, broker, start, send, begun } = lab();
+  await broker.schedule.turn('celery', false);
   const pod = await start('pod-a');
   await send('wait', 'later', { eta: '2100-01-01T00:00:00+00:00' });
   await send('wait', 'one');

@@ -34,6 +34,33 @@ test('the worker process runs tasks from RabbitMQ, and acknowledges the last one
   await transport.close();
 });
 
+test('a message waits for its eta in Redis, once, and stays there when its worker ends', async () => {
+  const transport = openAmqp({ address: rabbit.address, name: 'test' });
+  await transport.prepare({ queue: 'later' });
+  const [client, base] = [redis.client(), `${booksPrefix('', rabbit.address)}arp:eta:`];
+  const worker = await startWorker({
+    url: rabbit.url,
+    tasks,
+    queues: 'later',
+    env: { ARPEGGIO_RESULTS_URL: redis.url() },
+  });
+  workers.push(worker);
+  const [argsText, kwargsText] = ['[2, 3]' as JsonText, '{}' as JsonText];
+  const messageOf = (id: string, inMs: number) => {
+    const eta = new Date(Date.now() + inMs).toISOString();
+    const text = encodeTaskMessage({ id, task: 'add', argsText, kwargsText, queue: 'later', deliveryTag: id, eta });
+    return { queue: 'later', priority: 0, text };
+  };
+  const tomorrow = messageOf('tomorrow', 86_400_000);
+  await transport.publish([tomorrow, tomorrow, messageOf('soon', 1_000)]);
+  await expect.poll(() => client.get('celery-task-meta-soon')).toContain('SUCCESS');
+  expect(await worker.stop('SIGTERM'), worker.output()).toBe(0);
+  expect([await client.hlen(`${base}entries:later`), (await transport.waiting(['later'])).get('later')]).toEqual([
+    1, 0,
+  ]);
+  await transport.close();
+});
+
 test('remote control changes the queues of a worker, which ends what it has of them', async () => {
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   await transport.prepare({ queue: 'first' });

@@ -93,7 +93,7 @@ describe('revoked tasks', () => {
   test('that wait for their eta end at once', async () => {
     await harness.work();
     const id = await harness.send('add', [1, 1], { eta: new Date(Date.now() + 3_600_000).toISOString() });
-    await harness.until(async () => ((await harness.queues.hlen('unacked')) === 1 ? true : undefined), 'the claim');
+    await expect.poll(() => harness.queues.zcard('arp:eta:due:celery'), { timeout: 90_000 }).toBe(1);
     await harness.broker.revoke(new Set([id]));
     expect(await harness.meta(id)).toMatchObject(revoked('revoked'));
     await harness.untilNothingHeld();
@@ -321,6 +321,8 @@ describe('a worker whose pod is to rest', () => {
   test('gives back what waits, ends what it runs and takes nothing more, until it may again', async () => {
     // A Celery worker of an earlier test may have been killed with a message, which the books would still show.
     await harness.queues.flushall();
+    // Without a schedule the worker holds what waits for its eta.
+    await harness.queues.sadd('arp:eta:off', 'celery');
     await harness.work({ concurrency: 2 });
     const { broker, queues } = harness;
     const gate = newGate();

@@ -1,5 +1,5 @@
 import { Redis } from 'ioredis';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
@@ -221,9 +221,13 @@ describe('a worker', () => {
     expect((await metaOf(id)).status).toBe('SUCCESS');
   });
 
-  test('killed while it held messages until their eta, the next worker holds them, and runs none too early', async () => {
+  test('killed while it held messages of a queue without a schedule, the next worker holds them, and runs none too early', async () => {
     const eta = new Date(Date.now() + 3_600_000).toISOString();
     const areHeld = async (): Promise<true | undefined> => ((await held()) === 2 ? true : undefined);
+    await queues.sadd('arp:eta:off', 'celery');
+    onTestFinished(async () => {
+      await queues.del('arp:eta:off');
+    });
     const first = await work({ podUid: 'gone' });
     const ids = [await send('add', [1, 2], { eta }), await send('add', [3, 4], { eta })];
     await until(areHeld, 'the claims');
@@ -277,13 +281,13 @@ describe('a worker', () => {
 });
 
 describe('a worker that is asked to end', () => {
-  test('finishes what runs, takes nothing more, and gives back what waits for its eta', async () => {
+  test('finishes what runs, takes nothing more, and leaves what waits for its eta in the schedule', async () => {
     const worker = await work({ concurrency: 1 });
     const gate = newGate();
     const later = await send('add', [2, 2], { eta: new Date(Date.now() + 3_600_000).toISOString() });
     const running = await send('waits', [gate.path]);
     await untilBegun(running);
-    expect(await held()).toBe(2);
+    expect(await held()).toBe(1);
     const ended = worker.stop('SIGTERM');
     const isDraining = (): true | undefined => (worker.output().includes('the worker drains') ? true : undefined);
     await until(() => Promise.resolve(isDraining()), 'the end of claiming');
@@ -292,7 +296,8 @@ describe('a worker that is asked to end', () => {
     expect(await ended).toBe(0);
     expect((await metaOf(running)).result).toBe('waited');
     expect(await results.exists(`celery-task-meta-${next}`, `celery-task-meta-${later}`)).toBe(0);
-    expect([await held(), await queues.llen('celery')]).toEqual([0, 2]);
+    expect([await held(), await queues.llen('celery')]).toEqual([0, 1]);
+    expect(await broker.withdraw('celery', new Set([later]))).toEqual(new Set([later]));
   });
 
   test('hands back what its time to drain does not suffice for', async () => {

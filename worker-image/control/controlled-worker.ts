@@ -23,6 +23,8 @@ export interface ControlledWorker {
   readonly logicalClock: LogicalClock;
   readonly events: Pick<TaskEvents, 'turn'>;
   readonly rateLimits: Pick<RateLimits, 'change'>;
+  /** The texts of messages in the schedule that this worker shows to clients. Throws `BrokerUnavailable`. */
+  listScheduled(): Promise<readonly string[]>;
   /** Changes the time limits of a task, in seconds. They count where the sender of a message set none. */
   limitTime(task: string, limits: TimeLimits): void;
   revoke(ids: readonly string[], options: { readonly terminate: boolean }): readonly string[];

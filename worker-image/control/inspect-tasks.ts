@@ -1,6 +1,8 @@
-import { isoOf } from '#core/base/iso-date.ts';
+import { errorText } from '#core/base/error-text.ts';
+import { isoOf, msOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
+import { heldOnlyArgument } from '#core/celery/inspection.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { decodeMessage } from '../runtime/inflate.ts';
@@ -17,12 +19,20 @@ export const active: Command = ({ arguments: args }, { runs, settings }) => {
   }));
 };
 
-/** The tasks that wait for their eta. */
-export const scheduled: Command = (_request, { delayed, settings }) =>
-  delayed.held.flatMap(({ delivery, dueMs }) => {
-    const message = messageOf(delivery);
-    return message === undefined ? [] : [{ eta: isoOf(dueMs), priority: 6, request: taskInfo(message, settings) }];
-  });
+/** The tasks that wait in this worker and, unless the operator asks, the first ones in the schedule of its queues. */
+export const scheduled: Command = ({ arguments: args }, worker) => {
+  const entryOf = (text: string, dueMs?: number): readonly object[] => {
+    const message = messageOf({ text });
+    if (message === undefined) return [];
+    return [{ eta: isoOf(dueMs ?? msOf(message.eta ?? '')), priority: 6, request: taskInfo(message, worker.settings) }];
+  };
+  const held = worker.delayed.held.flatMap(({ delivery, dueMs }) => entryOf(delivery.text, dueMs));
+  if (args[heldOnlyArgument] === true) return held;
+  return worker
+    .listScheduled()
+    .then((texts) => [...held, ...texts.flatMap((text) => entryOf(text))])
+    .catch((error: unknown) => ({ error: `the schedule cannot be read: ${errorText(error)}` }));
+};
 
 /** For each of the given ids that this worker knows: whether the task is active or scheduled, and its details. */
 export const queryTask: Command = ({ arguments: args }, worker) => {
@@ -82,7 +92,7 @@ function taskInfo(
   };
 }
 
-function messageOf({ text }: Delivery): TaskMessage | undefined {
+function messageOf({ text }: Pick<Delivery, 'text'>): TaskMessage | undefined {
   const decoded = decodeMessage(text);
   return decoded.ok ? decoded.value : undefined;
 }

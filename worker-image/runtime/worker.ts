@@ -7,6 +7,7 @@ import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './call-runner.ts';
 import { MOST_A_CLAIM, mostLike } from './claim-size.ts';
 import { Delayed, delayedBounds } from './delayed.ts';
+import { EarlyMessages, type Early } from './early-messages.ts';
 import { handBack } from './hand-back.ts';
 import { InHand, type Begun } from './in-hand.ts';
 import { RateLimits } from './rate-limits.ts';
@@ -38,6 +39,8 @@ export class TaskWorker implements ControlledWorker {
   readonly events: TaskEvents;
   readonly queues: ServedQueues;
   readonly #inHand: InHand;
+  /** Undefined if the broker has no schedule. */
+  readonly #early: EarlyMessages | undefined;
   readonly #revocations = new Revocations();
   readonly #unknown: UnknownTasks | undefined;
   readonly #stop = new AbortController();
@@ -74,6 +77,16 @@ export class TaskWorker implements ControlledWorker {
     const source = { hostname: settings.hostname, pid: process.pid, logicalClock, nowMs, log };
     this.events = new TaskEvents({ ...source, publish: ports.publishEvents });
     this.#inHand = new InHand({ ports, settings, runs, events: this.events, onRelease: () => this.#slotFree?.() });
+    const { schedule } = ports.consumer;
+    this.#early =
+      schedule &&
+      new EarlyMessages({
+        schedule,
+        ports,
+        queues: () => this.queues.names,
+        keep: ({ delivery, message }, delayMs) => this.#wait(delivery, { todo: 'Wait', message, delayMs }),
+        begin: (delivery) => this.#begin(delivery),
+      });
   }
 
   get busy(): number {
@@ -88,6 +101,10 @@ export class TaskWorker implements ControlledWorker {
     return this.#revocations.ids(this.#ports.nowMs());
   }
 
+  async listScheduled(): Promise<readonly string[]> {
+    return (await this.#ports.consumer.schedule?.listFor(this.settings.hostname, this.queues.names)) ?? [];
+  }
+
   limitTime(task: string, limits: TimeLimits): void {
     const info = this.#infos.get(task);
     if (info !== undefined) this.#infos.set(task, { ...info, ...limits });
@@ -96,6 +113,7 @@ export class TaskWorker implements ControlledWorker {
   start(): void {
     if (this.#loop !== undefined) return;
     this.#loop = this.#listenAndConsume();
+    this.#early?.start();
   }
 
   /** Call this when the broker says that these messages no longer belong to this worker. Other workers run them now. */
@@ -108,6 +126,7 @@ export class TaskWorker implements ControlledWorker {
   /** Prevents these tasks from running. With `terminate`, also ends those that run already, and returns their ids. */
   revoke(ids: readonly string[], { terminate }: { readonly terminate: boolean }): readonly string[] {
     this.#revocations.add(ids, this.#ports.nowMs());
+    this.#early?.revoke(ids);
     const all = new Set(ids);
     for (const delivery of this.delayed.release(({ id }) => all.has(id))) this.#begin(delivery);
     return terminate ? this.runs.terminate(all) : [];
@@ -122,6 +141,7 @@ export class TaskWorker implements ControlledWorker {
     this.#stop.abort();
     this.#slotFree?.();
     await this.#loop;
+    await this.#early?.stop();
     await handBack(this.delayed.release(), this.#ports);
     this.runs.leave();
     const isClean = await this.#inHand.empty(graceMs);
@@ -174,22 +194,22 @@ export class TaskWorker implements ControlledWorker {
   }
 
   /**
-   * Begins the claimed messages, or keeps them until they are due. Returns false if none was due and there was no room
-   * to keep any.
+   * Begins the claimed messages, schedules them, or keeps them until they are due. Returns false if none was due and
+   * there was no room to keep any.
    */
   async #take(deliveries: readonly Delivery[]): Promise<boolean> {
     this.#ports.lease.took(deliveries.map(({ tag }) => tag));
-    const surplus: Delivery[] = [];
+    const [surplus, early]: [Delivery[], Early[]] = [[], []];
     let hasUse = false;
     for (const delivery of deliveries) {
       const received = this.#receive(delivery);
-      if (received.todo === 'Wait') {
-        hasUse = this.#wait(delivery, received) || hasUse;
-        continue;
-      }
-      hasUse = true;
-      if (!this.#start(delivery, received)) surplus.push(delivery);
+      if (received.todo !== 'Wait') {
+        hasUse = true;
+        if (!this.#start(delivery, received)) surplus.push(delivery);
+      } else if (this.#early?.isEarly(received.message) === true) early.push({ delivery, message: received.message });
+      else if (this.#wait(delivery, received)) hasUse = true;
     }
+    if (await this.#schedule(early)) hasUse = true;
     if (!hasUse) this.#reach = Math.min(this.#reach * 4, mostLike(deliveries));
     else if (surplus.length > 0) this.#reach = 1;
     await handBack(surplus, this.#ports);
@@ -199,8 +219,16 @@ export class TaskWorker implements ControlledWorker {
   /** Begins a message that has waited. Without room it joins the back of its queue, as if it had been sent now. */
   #begin(delivery: Delivery): void {
     const received = this.#receive(delivery);
-    if (received.todo === 'Wait') this.#wait(delivery, received);
-    else if (!this.#start(delivery, received)) this.#inHand.sendBack(delivery);
+    if (received.todo !== 'Wait') {
+      if (!this.#start(delivery, received)) this.#inHand.sendBack(delivery);
+    } else if (this.#early?.isEarly(received.message) === true)
+      void this.#schedule([{ delivery, message: received.message }]);
+    else this.#wait(delivery, received);
+  }
+
+  #schedule(early: readonly Early[]): Promise<boolean> | false {
+    for (const { delivery, message } of early) this.events.received(delivery, { todo: 'Wait', message, delayMs: 0 });
+    return early.length > 0 && this.#early !== undefined && this.#early.store(early);
   }
 
   /** Returns false if there is no room for the message: all capacity is in use, or a suspect limits it. */

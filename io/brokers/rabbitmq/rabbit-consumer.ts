@@ -4,6 +4,7 @@ import { BrokerKeys } from '../broker-keys.ts';
 import { tagHead } from '../delivery-tag.ts';
 import { attemptKey } from '../message-text.ts';
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
+import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
 import { MessageBooks, type TaggedMessage } from './message-books.ts';
 import { RabbitControl } from './rabbit-control.ts';
@@ -53,6 +54,7 @@ interface Taken extends TaggedMessage {
 
 class ConsumerOnRabbit implements RabbitConsumer {
   readonly incarnation: string;
+  readonly schedule: WorkerSchedule;
   readonly #returned: RedisConsumer;
   readonly #books: MessageBooks;
   readonly #transport: AmqpTransport;
@@ -73,6 +75,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     this.incarnation = returned.incarnation;
     this.#returned = returned;
     this.#taken = taken;
+    this.schedule = afterStoring(returned.schedule, (tags) => this.#release(tags.flatMap((tag) => this.#find(tag))));
     this.#books = new MessageBooks({ client, keys: new BrokerKeys(prefix), resultPrefix });
     this.#transport = transport;
     this.#feed = transport.feed(queues);

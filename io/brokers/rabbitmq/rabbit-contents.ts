@@ -14,8 +14,8 @@ export interface RabbitContentsPorts {
 }
 
 /**
- * What lies in a queue of RabbitMQ. Messages that workers returned wait in Redis, and only those can be read. Dead letters
- * are in Redis.
+ * What lies in a queue of RabbitMQ. Returned and scheduled messages wait in Redis, and only those can be read. Dead
+ * letters are in Redis.
  */
 export function contentsOnRabbit(
   { transport, books, client, prefix }: RabbitContentsPorts,
@@ -29,6 +29,7 @@ export function contentsOnRabbit(
         const [inRedis, inRabbit] = await Promise.all([returned.count(), transport.waiting([queue])]);
         return inRedis + (inRabbit.get(queue) ?? 0);
       },
+      countScheduled: () => returned.countScheduled(),
       read: (range) => returned.read(range),
       find: (mark) => returned.find(mark),
       purge: async () => {

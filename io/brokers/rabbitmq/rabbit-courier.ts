@@ -1,4 +1,5 @@
 import type { Courier } from '../redis/redis-settlements.ts';
+import { sendDueBy } from './send-due.ts';
 import { SureSender } from './sure-sender.ts';
 import { WishedQueues, type WishedQueuesPorts } from './wished-queues.ts';
 
@@ -10,10 +11,12 @@ export function openCourier(
   ports: WishedQueuesPorts & { readonly queues: readonly string[] },
   hasTag: Courier['hasTag'],
 ): Courier {
-  const sender = new SureSender(new WishedQueues(ports));
+  const queues = new WishedQueues(ports);
+  const sender = new SureSender(queues);
   const own = new Set(ports.queues);
   return {
     hasTag,
+    sendDue: sendDueBy(queues),
     send: (publications) =>
       sender.send(
         publications.map((each) => ({ ...each, about: each })),

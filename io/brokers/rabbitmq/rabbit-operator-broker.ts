@@ -15,6 +15,7 @@ import { readQueueSettings, type ManagementOptions } from './management-api.ts';
 import { factsOf } from './queue-settings.ts';
 import { RabbitCanvases } from './rabbit-canvases.ts';
 import { contentsOnRabbit } from './rabbit-contents.ts';
+import { scheduleOnRabbit } from './rabbit-schedule.ts';
 import { openRabbitWorkers } from './rabbit-workers.ts';
 import { LeftMessages } from './send-back.ts';
 import { SureSender, type Outgoing } from './sure-sender.ts';
@@ -65,6 +66,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
   };
   return {
     traits,
+    schedule: scheduleOnRabbit({ transport, queues, client, prefix, lists }),
     ...answeredByBooks(books),
     publish: async (entries) => {
       const [stored, sent] = [entries.filter((entry) => 'list' in entry.destination), entries.flatMap(outgoing)];

@@ -5,10 +5,10 @@ import { redisScript, type RedisScript } from '../../redis/redis-script.ts';
 import { answered } from './answered.ts';
 
 /** A longer entry is read without its middle. */
-const WHOLE_BYTES = 64 * 1024;
-const HEAD_BYTES = 4 * 1024;
+export const WHOLE_BYTES = 64 * 1024;
+export const HEAD_BYTES = 4 * 1024;
 /** The headers of a message stand behind its body. */
-const TAIL_BYTES = 32 * 1024;
+export const TAIL_BYTES = 32 * 1024;
 /** One call looks at so many entries at most, and stops after about so many bytes. */
 const ENTRIES_A_CALL = 200;
 const BYTES_A_CALL = 4 * 1024 * 1024;

@@ -20,6 +20,7 @@ import { heldEntries } from './held-entries.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readList } from './read-list.ts';
 import { RedisInquiry } from './redis-inquiry.ts';
+import { RedisSchedule } from './redis-schedule.ts';
 import { writeRules } from './write-rules.ts';
 import { markScript, raiseScript, publishScript, waitingScript } from './scripts.ts';
 
@@ -64,6 +65,7 @@ export class RedisBroker implements Broker {
   readonly #inquiry: RedisInquiry;
   readonly #gone: GoneWorkers;
   readonly #books: CeleryBooks;
+  readonly #schedule: RedisSchedule;
 
   constructor({ client, prefix, settleMs, told, lists }: RedisBrokerOptions) {
     this.#client = client;
@@ -72,6 +74,7 @@ export class RedisBroker implements Broker {
     const ports = { client, keys: this.#keys, lists: this.#lists };
     this.#gone = new GoneWorkers(ports);
     this.#books = new CeleryBooks(ports);
+    this.#schedule = new RedisSchedule({ client, prefix, lists: this.#lists });
     this.#inquiry = new RedisInquiry({ client, prefix, settleMs });
   }
 
@@ -102,21 +105,21 @@ export class RedisBroker implements Broker {
 
   async find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const found = new Set<string>();
-    // Claimed messages are searched first and, if ids are missing, again at the end. So a message is found even if it
-    // returns to its list or is claimed during the search.
-    await this.#findHeld(ids, found);
+    // Claimed and scheduled messages are searched first and, if ids are missing, again at the end. So a message is found
+    // even if it returns to its list, or is claimed and scheduled, during the search.
+    await this.#findOutsideLists(ids, found);
     for (const list of await this.#lists.filledListsOf(queue)) {
       const { texts, isWhole } = await readList(this.#client, list);
       // Older messages were not read, so no id can be called missing.
       if (!isWhole) return ids;
       for (const text of texts) keepId(text, ids, found);
     }
-    if (found.size < ids.size) await this.#findHeld(ids, found);
+    if (found.size < ids.size) await this.#findOutsideLists(ids, found);
     return found;
   }
 
   async withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
-    const withdrawn = new Set<string>();
+    const withdrawn = new Set(await this.#schedule.withdraw(ids));
     let areWhole = true;
     for (const list of await this.#lists.filledListsOf(queue)) {
       const { texts, isWhole } = await readList(this.#client, list);
@@ -136,6 +139,7 @@ export class RedisBroker implements Broker {
     // A full server takes no marks, but it still passes on requests. So these go first.
     for (const part of requestsOf(ids)) await this.#broadcast(revokeRequest(part));
     for (const part of requestsOf(ids)) await this.#mark(part);
+    await this.#schedule.revoke([...ids]);
   }
 
   ask(ids: ReadonlySet<string>): Promise<Census> {
@@ -194,13 +198,14 @@ export class RedisBroker implements Broker {
     await answered(this.#client.publish(channel, encodeControlRequest(request, randomUUID())));
   }
 
-  async #findHeld(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
+  async #findOutsideLists(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
     const books = await this.#books.list();
     for (const unacked of [this.#keys.unacked, ...books.map(({ name }) => this.#keys.book(name).unacked)]) {
       const tags = await answered(this.#client.hkeys(unacked));
       for await (const part of heldEntries(this.#client, unacked, tags))
         for (const [, entry] of part) keepId(entry, ids, found);
     }
+    for (const id of await this.#schedule.find(ids)) found.add(id);
   }
 }
 

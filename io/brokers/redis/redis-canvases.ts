@@ -1,5 +1,4 @@
 import type { Redis } from 'ioredis';
-import { revokedIds } from '#core/celery/control-message.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { BrokerKeys, DEAD_LETTERS } from '../broker-keys.ts';
 import type { DeadLetter } from '../broker.ts';
@@ -7,7 +6,7 @@ import { MOST_CANVASES, type CanvasBroker, type WaitingMessage } from '../canvas
 import { DeclaredTasks, type DeclaredAnswer, type PoolApps } from '../declared-tasks.ts';
 import { revokedBefore } from '../revoked-before.ts';
 import { answered } from './answered.ts';
-import { canvasListener } from './canvas-listener.ts';
+import { hearRevokesBy } from './hear-revokes.ts';
 import { findOversized, removeOversized } from './oversized-message.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readOldest } from './read-oldest.ts';
@@ -97,12 +96,8 @@ export class RedisCanvases implements CanvasBroker {
     return this.#broker.withdraw(queue, ids);
   }
 
-  async hearRevokes(revoked: (ids: readonly string[]) => void): Promise<void> {
-    await this.#control.listen(canvasListener, (request) => {
-      if (request.method === 'revoke') revoked(revokedIds(request));
-      // Only the operator's own questions are answered. For everybody else there is no worker here.
-      return request.reply?.routingKey.startsWith('arpeggio-') === true ? {} : undefined;
-    });
+  hearRevokes(revoked: (ids: readonly string[]) => void): Promise<void> {
+    return hearRevokesBy(this.#control, revoked);
   }
 
   revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void> {

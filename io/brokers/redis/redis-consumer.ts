@@ -6,10 +6,12 @@ import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts
 import { BrokerKeys } from '../broker-keys.ts';
 import { parseTag } from '../delivery-tag.ts';
 import { messagePriority } from '../message-text.ts';
+import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { answered } from './answered.ts';
 import { nothingClaimed, RedisClaims, type Left } from './redis-claims.ts';
 import { QueueLists } from './queue-lists.ts';
 import { RedisControl, type RedisControlOptions } from './redis-control.ts';
+import { RedisSchedule } from './redis-schedule.ts';
 import { RedisSettlements, type Courier, type ResultsPlace } from './redis-settlements.ts';
 import { RedisWake } from './redis-wake.ts';
 import { heldText } from './restoration.ts';
@@ -32,6 +34,7 @@ export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSub
 }
 
 export interface RedisConsumer extends Consumer {
+  readonly schedule: WorkerSchedule;
   /** Whether the worker must take nothing until it has room for a suspect. */
   readonly isMakingRoom: boolean;
   /** What may still be taken after the latest claim, from the queues that have rules. */
@@ -50,6 +53,7 @@ export async function openRedisConsumer(options: RedisConsumerOptions): Promise<
 
 class ConsumerOnRedis implements RedisConsumer {
   readonly incarnation: string;
+  readonly schedule: WorkerSchedule;
   isResting = false;
   isMakingRoom = false;
   readonly #options: RedisConsumerOptions;
@@ -77,6 +81,10 @@ class ConsumerOnRedis implements RedisConsumer {
     this.#lists = lists;
     this.#claims = new RedisClaims({ ...options, keys: this.#keys, lists, incarnation });
     this.#settlements = new RedisSettlements({ ...options, keys: this.#keys, lists });
+    const schedule = new RedisSchedule({ ...options, lists, sendDue: options.courier?.sendDue });
+    this.schedule = afterStoring(schedule, (tags) => {
+      for (const tag of tags) this.#held.delete(tag);
+    });
     options.client.on('ready', () => (this.#isUnsure = true));
     this.#control = new RedisControl({ ...options, openSubscriber: options.openBlocking });
     this.#wake = this.#watch(options.queues);

@@ -5,6 +5,8 @@ import { dropOldLetters, sendLetterAgain, type LetterTarget } from './dead-lette
 import { entriesOfLists } from './list-entries.ts';
 import { dropMessages } from './queue-backlog.ts';
 import { QueueLists, type QueueListsOptions } from './queue-lists.ts';
+import { RedisSchedule } from './redis-schedule.ts';
+import { withScheduled } from './scheduled-entries.ts';
 
 /** What lies in the Redis lists of a queue. */
 export function contentsOnRedis(options: QueueListsOptions, queue: string): QueueContents {
@@ -13,13 +15,15 @@ export function contentsOnRedis(options: QueueListsOptions, queue: string): Queu
   // The broker's own QueueLists may be a second behind. A purge would then miss the lists of a new application.
   const lists = new QueueLists(options);
   const filled = (): Promise<readonly string[]> => lists.filledListsOf(queue);
+  const purge = async (): Promise<void> => {
+    await dropMessages(client, await filled());
+  };
   return {
-    waiting: {
-      ...entriesOfLists(client, filled),
-      purge: async () => {
-        await dropMessages(client, await filled());
-      },
-    },
+    waiting: withScheduled(
+      { ...entriesOfLists(client, filled), purge },
+      new RedisSchedule({ client, prefix, lists }),
+      queue,
+    ),
     dead: deadLettersIn(client, keys.dead(queue), (priority) => ({
       list: lists.listFor(queue, priority),
       bell: keys.bell(queue),

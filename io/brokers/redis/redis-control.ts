@@ -70,7 +70,7 @@ export class RedisControl {
   }
 
   async #respond(nodename: string, request: ControlRequest, answerTo: ControlAnswer): Promise<void> {
-    const answer = answerTo(request);
+    const answer = await answerTo(request);
     const { reply } = request;
     if (reply === undefined || answer === undefined) return;
     const text = encodeControlReply({ nodename, answer, clock: this.#clock.forward() }, reply, randomUUID());

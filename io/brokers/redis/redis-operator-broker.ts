@@ -3,8 +3,10 @@ import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { isOwnBook } from '../celery-book.ts';
 import type { BrokerTraits, OperatorBroker } from '../operator-broker.ts';
+import type { OperatorSchedule } from '../schedule.ts';
 import { answered } from './answered.ts';
 import { CeleryHoldings } from './celery-holdings.ts';
+import { hearRevokesBy } from './hear-revokes.ts';
 import { heldIds } from './held-ids.ts';
 import { addressesOf, pushedMessage } from './queue-address.ts';
 import { QueueLists } from './queue-lists.ts';
@@ -13,6 +15,8 @@ import { readdress } from './readdress.ts';
 import { RedisBroker } from './redis-broker.ts';
 import { RedisCanvases } from './redis-canvases.ts';
 import { contentsOnRedis } from './redis-contents.ts';
+import { RedisControl } from './redis-control.ts';
+import { RedisSchedule } from './redis-schedule.ts';
 import { hearShutdownNotices } from './redis-shutdown-notices.ts';
 import { answerWhereKnown } from './unknown-tasks.ts';
 import { withCelery } from './with-celery.ts';
@@ -47,8 +51,10 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
   const broker = new RedisBroker({ client, prefix, lists, ...(settleMs === undefined ? {} : { settleMs }) });
   const holdings = new CeleryHoldings(client, keys);
   const addressOf = addressesOf({ db, prefix, lists });
+  const schedule = new RedisSchedule({ client, prefix, lists });
   return {
     traits: redisTraits,
+    schedule: scheduleOnRedis(schedule, options),
     find: (queue, ids) => broker.find(queue, ids),
     withdraw: (queue, ids) => broker.withdraw(queue, ids),
     revoke: (ids) => broker.revoke(ids),
@@ -62,13 +68,16 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     readDepths: async ({ queues, podUids }) => {
       await lists.learn(queues);
       const separators = lists.separators(queues);
-      const read = await readBrokerDepths(client, prefix, { queues, podUids, separators });
+      const [read, scheduled] = await Promise.all([
+        readBrokerDepths(client, prefix, { queues, podUids, separators }),
+        schedule.count(queues),
+      ]);
       const own = read.books.filter(({ name, silentSeconds }) => isOwnBook(name, cluster, silentSeconds));
       const depths = withCelery(read, await holdings.count(own, Date.now()));
       const unread = [...depths.lists].filter(([queue, filled]) =>
         filled.some((list) => !lists.isReadByCelery(queue, list)),
       );
-      return { ...depths, unread: new Set(unread.map(([queue]) => queue)) };
+      return { ...depths, schedule: scheduled, unread: new Set(unread.map(([queue]) => queue)) };
     },
     hearShutdowns: ({ left, missed, refused = () => undefined }) =>
       hearShutdownNotices({ openSubscriber, db, prefix, left, missed, refused }),
@@ -84,5 +93,19 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     addressOf,
     findFailure: () => Promise.resolve(undefined),
     close: () => Promise.resolve(),
+  };
+}
+
+function scheduleOnRedis(schedule: RedisSchedule, options: RedisOperatorBrokerOptions): OperatorSchedule {
+  return {
+    releaseAll: () => schedule.releaseAll(),
+    revoke: (ids) => schedule.revoke(ids),
+    turn: (queue, isOn) => schedule.turn(queue, isOn),
+    hearRevokes: (revoked) => {
+      const control = new RedisControl(options);
+      // If the account may not listen, only workers record revocations.
+      hearRevokesBy(control, revoked).catch(() => undefined);
+      return () => control.close();
+    },
   };
 }

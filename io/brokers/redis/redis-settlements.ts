@@ -3,6 +3,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { ResultStore, ResultWrite } from '../../results/result-store.ts';
 import type { Publication, Settlement } from '../broker.ts';
 import { answered } from './answered.ts';
+import type { SendDue } from './redis-schedule.ts';
 import { settleScript } from './scripts.ts';
 import {
   notStored,
@@ -25,6 +26,7 @@ export type ResultsPlace =
 export interface Courier {
   /** Returns the messages that go to Redis instead. If it throws `BrokerUnavailable`, it gets the same again. */
   readonly send: (publications: readonly Publication[]) => Promise<ReadonlySet<object>>;
+  readonly sendDue: SendDue;
   /** Whether this worker has the courier's message with this tag. */
   readonly hasTag: (tag: string) => boolean;
 }

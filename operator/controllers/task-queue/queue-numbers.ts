@@ -25,13 +25,19 @@ export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSee
   const inFlight = inFlightOf(reading, queueName);
   const others = defined({
     inFlight: inFlight === undefined ? undefined : inFlight + elsewhere,
-    scheduled: countIn(reading.scheduled, queueName),
+    scheduled: scheduledIn(reading, queueName),
     dead: countIn(reading.dead, queueName),
     workers: flow.workers,
   });
   // The operator takes canvases itself, and does not count them.
   const isCounted = spec.canvases === undefined && elsewhere === 0;
   return { waiting, held, ...others, ...(isCounted ? movingOf(flow, nowMs) : {}) };
+}
+
+/** The tasks for which Workflows keep a timer, and the messages in the schedule. */
+function scheduledIn({ scheduled, schedule }: DepthReading, queueName: string): number | undefined {
+  const ofWorkflows = countIn(scheduled, queueName);
+  return ofWorkflows === undefined ? undefined : ofWorkflows + (schedule?.counts.get(queueName) ?? 0);
 }
 
 /** A queue without any is missing in the map. */

@@ -57,6 +57,10 @@ export class Backlogs implements ServedResource<Backlog> {
 }
 
 async function count(taskQueue: TaskQueue, { contents, wireName }: OpenQueue): Promise<Backlog> {
-  const [waiting, dead] = await Promise.all([contents.waiting.count(), contents.dead.count()]);
-  return showBacklog(taskQueue, { queueName: wireName, waiting, dead });
+  const [waiting, scheduled, dead] = await Promise.all([
+    contents.waiting.count(),
+    contents.waiting.countScheduled(),
+    contents.dead.count(),
+  ]);
+  return showBacklog(taskQueue, { queueName: wireName, waiting, scheduled, dead });
 }

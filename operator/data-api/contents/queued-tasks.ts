@@ -23,7 +23,7 @@ const listed: ListedKind<QueuedTask> = {
         `TaskQueue ${name}: ${traits.name} shows nobody the messages that wait; kubectl get backlogs counts them`,
       ];
     }
-    const waiting = await contents.waiting.count();
+    const waiting = (await contents.waiting.count()) + (await contents.waiting.countScheduled());
     const way = `kubectl delete backlog ${name} drops all`;
     return waiting <= MOST_OF_QUEUE
       ? []

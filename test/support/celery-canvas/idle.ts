@@ -8,7 +8,7 @@ import type { Redis } from 'ioredis';
 export async function nothingGoesOn(client: Redis, worker: 'Celery' | 'TypeScript' = 'Celery'): Promise<void> {
   const lists = [3, 6, 9].map((step) => `celery\x06\x16${step}`);
   for (let still = 0; still < 10;) {
-    const counts = client.multi().client('LIST').llen('celery').hlen('unacked');
+    const counts = client.multi().client('LIST').llen('celery').hlen('unacked').zcard('arp:eta:queues');
     for (const list of lists) counts.llen(list);
     const [[, clients] = [], ...found] = (await counts.exec()) ?? [];
     const isWaiting = String(clients)

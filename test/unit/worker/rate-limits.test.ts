@@ -107,7 +107,7 @@ describe('a task with a rate limit', () => {
     const request = { method: '', arguments: {} } as unknown as ControlRequest;
     const nowMs = pool.clock.nowMs();
     expect(registered(request, worker, pool.clock)).toEqual(['free', 'limited [rate_limit=6/m]', 'sleeps']);
-    expect(scheduled(request, worker, pool.clock)).toMatchObject([
+    expect(await scheduled(request, worker, pool.clock)).toMatchObject([
       { eta: isoOf(nowMs + 10_000), request: { id: 'limited1' } },
       { eta: isoOf(nowMs + 20_000), request: { id: 'limited2' } },
     ]);

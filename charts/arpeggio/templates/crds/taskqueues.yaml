@@ -221,6 +221,12 @@ spec:
                   maxLength: 20
                   pattern: ^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$
                   nullable: true
+                etaWaitsIn:
+                  description: 'Where a message waits for its eta or countdown. Redis, the default: in a schedule, where it needs no pod. Worker: in the memory of a worker, as in Celery, where it passes paused and rateLimit. A change to Worker returns all scheduled messages to the queue.'
+                  type: string
+                  enum:
+                    - Redis
+                    - Worker
                 largeValues:
                   type: object
                   properties:
@@ -382,7 +388,7 @@ spec:
                   maximum: 2147483647
                   format: int64
                 scheduled:
-                  description: Tasks of Workflows that wait for their countdown, their eta or the backoff of a retry. Absent while it is not known.
+                  description: Tasks that wait for their countdown, their eta or a retry. They do not count towards scaling. Messages in Celery's delay queues on RabbitMQ are unknown and not included. Absent while it is not known.
                   type: integer
                   minimum: 0
                   maximum: 2147483647

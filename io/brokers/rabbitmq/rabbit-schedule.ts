@@ -1,0 +1,32 @@
+import { revokedIds } from '#core/celery/control-message.ts';
+import { RedisSchedule, type RedisScheduleOptions } from '../redis/redis-schedule.ts';
+import type { OperatorSchedule } from '../schedule.ts';
+import type { AmqpTransport } from './amqp-transport.ts';
+import { RabbitControl } from './rabbit-control.ts';
+import { sendDueBy } from './send-due.ts';
+
+export interface RabbitScheduleOptions extends Omit<RedisScheduleOptions, 'sendDue'> {
+  readonly transport: Pick<AmqpTransport, 'channel'>;
+  /** Sends messages, and makes a missing queue as its TaskQueue wants it. */
+  readonly queues: Pick<AmqpTransport, 'publish' | 'prepare'>;
+}
+
+/** The schedule is in the Redis of the results. Due messages go to RabbitMQ, and revocations come from there. */
+export function scheduleOnRabbit({ transport, queues, ...redis }: RabbitScheduleOptions): OperatorSchedule {
+  const schedule = new RedisSchedule({ ...redis, sendDue: sendDueBy(queues) });
+  return {
+    releaseAll: () => schedule.releaseAll(),
+    revoke: (ids) => schedule.revoke(ids),
+    turn: (queue, isOn) => schedule.turn(queue, isOn),
+    hearRevokes: (revoked) => {
+      const control = new RabbitControl({ transport, isUnnamed: true });
+      // If the account may not listen, only workers record revocations.
+      control
+        .listen('operator@arpeggio', (request) => {
+          if (request.method === 'revoke' || request.method === 'terminate') revoked(revokedIds(request));
+        })
+        .catch(() => undefined);
+      return () => void control.close();
+    },
+  };
+}

@@ -1,0 +1,152 @@
+import type { Redis } from 'ioredis';
+import { markRequeued } from '#core/celery/redelivery.ts';
+import { redisScript, type ScriptArgument } from '../../redis/redis-script.ts';
+import { BrokerUnavailable, type Publication } from '../broker.ts';
+import { BrokerKeys } from '../broker-keys.ts';
+import { messagePriority } from '../message-text.ts';
+import type { EarlyMessage, ScheduleReading, StoreVerdict, WorkerSchedule } from '../schedule.ts';
+import { answered } from './answered.ts';
+import type { QueueLists } from './queue-lists.ts';
+import { scheduleScript } from './schedule-script.ts';
+
+/** How many ids or queues one call has, so that it does not block the server for long. */
+const NAMES_A_CALL = 500;
+
+const script = redisScript(scheduleScript);
+
+/** Sends messages to RabbitMQ. Says of each whether it arrived, or undefined if that is unknown. Never rejects. */
+export type SendDue = (messages: readonly Publication[]) => Promise<readonly (boolean | undefined)[]>;
+
+export interface RedisScheduleOptions {
+  readonly client: Redis;
+  readonly prefix: string;
+  readonly lists: Pick<QueueLists, 'listFor'>;
+  /** Set if a RabbitMQ has the queues. */
+  readonly sendDue?: SendDue | undefined;
+}
+
+/** A message in the schedule of a queue. */
+export interface ScheduledText {
+  readonly mark: string;
+  readonly text: string;
+}
+
+type Loan = readonly [queue: string, mark: string, text: string, wasLent: number];
+
+/** The messages that wait for their eta (`schedule-script.ts`). Methods throw `BrokerUnavailable` and nothing else. */
+export class RedisSchedule implements WorkerSchedule {
+  readonly #options: RedisScheduleOptions;
+
+  constructor(options: RedisScheduleOptions) {
+    this.#options = options;
+  }
+
+  store(messages: readonly EarlyMessage[]): Promise<readonly StoreVerdict[]> {
+    const { prefix, lists, sendDue } = this.#options;
+    const { unacked, unackedIndex } = new BrokerKeys(prefix);
+    const args = messages.flatMap(({ delivery: { queue, tag, text }, id, retries, eta, delayMs }) => {
+      // Only RabbitMQ delivers copies. Two messages with one id and different etas are none: Celery runs both.
+      const [list, copy] =
+        sendDue === undefined ? [lists.listFor(queue, messagePriority(text)), tag] : ['', `${retries} ${eta}`];
+      return [queue, list, id, copy, tag, delayMs, text];
+    });
+    return this.#run('store', [unacked, unackedIndex, ...args]);
+  }
+
+  release(queues: readonly string[]): Promise<number> {
+    return queues.length === 0 ? Promise.resolve(Infinity) : this.#release(queues);
+  }
+
+  releaseAll(): Promise<number> {
+    return this.#release([]);
+  }
+
+  async revoke(ids: readonly string[]): Promise<void> {
+    await this.#runInParts('revoke', ids);
+  }
+
+  listFor(nodename: string, queues: readonly string[]): Promise<readonly string[]> {
+    return this.#run('inspect', [nodename, ...queues]);
+  }
+
+  /** Those of the ids that have a message here. */
+  async find(ids: Iterable<string>): Promise<readonly string[]> {
+    return (await this.#runInParts<readonly string[]>('find', [...ids])).flat();
+  }
+
+  /** Removes the messages with these ids, and returns the ids that it removed. */
+  async withdraw(ids: Iterable<string>): Promise<readonly string[]> {
+    return (await this.#runInParts<readonly string[]>('withdraw', [...ids])).flat();
+  }
+
+  async turn(queue: string, isOn: boolean): Promise<void> {
+    await this.#run('turn', [queue, isOn ? 1 : 0]);
+  }
+
+  async count(queues: readonly string[]): Promise<ScheduleReading> {
+    type Reply = readonly [nextInMs: number, counts: readonly (readonly [string, number])[], off: readonly string[]];
+    const replies = await (queues.length === 0
+      ? Promise.all([this.#run<Reply>('count', [])])
+      : this.#runInParts<Reply>('count', queues));
+    return {
+      counts: new Map(replies.flatMap(([, counts]) => counts)),
+      off: new Set(replies.flatMap(([, , off]) => off)),
+      nextInMs: waitOf(replies[0]?.[0] ?? -1),
+    };
+  }
+
+  /** Some of the next messages after the first `passed`, in the order in which they are due. Empty if none is left. */
+  async read(queue: string, passed: number, most: number): Promise<readonly ScheduledText[]> {
+    const found = await this.#run<readonly (readonly [string, string])[]>('read', [queue, passed, most]);
+    return found.map(([mark, text]) => ({ mark, text }));
+  }
+
+  /** A message by its mark, and how many are due before it. */
+  async get(queue: string, mark: string): Promise<(ScheduledText & { readonly before: number }) | undefined> {
+    const found = await this.#run<readonly [number, string] | null>('get', [queue, mark]);
+    return found === null ? undefined : { mark, before: found[0], text: found[1] };
+  }
+
+  /** Resolves to whether the message was there. */
+  async drop(queue: string, mark: string): Promise<boolean> {
+    return (await this.#run<number>('drop', [queue, mark])) > 0;
+  }
+
+  async purge(queue: string): Promise<void> {
+    while ((await this.#run<number>('drop', [queue])) > 0);
+  }
+
+  async #release(queues: readonly string[]): Promise<number> {
+    const [nextInMs, receipt, loans] = await this.#run<readonly [number, string, readonly Loan[]]>('release', queues);
+    if (loans.length === 0) return waitOf(nextInMs);
+    const fates = (await this.#options.sendDue?.(loans.map(publicationOf))) ?? [];
+    // A message with an unknown fate stays lent, and is sent again when that is over.
+    const known = loans.flatMap(([queue, mark], at) => (fates[at] === undefined ? [] : [queue, mark, +fates[at]]));
+    await this.#run('confirm', [receipt, ...known]);
+    if (loans.some((_loan, at) => fates[at] !== true))
+      throw new BrokerUnavailable('RabbitMQ did not take all messages that are due');
+    // Sending took time, so the next message may be due by now.
+    return 0;
+  }
+
+  #runInParts<Reply>(operation: string, names: readonly string[]): Promise<readonly Reply[]> {
+    const parts = Array.from({ length: Math.ceil(names.length / NAMES_A_CALL) }, (_each, at) =>
+      names.slice(at * NAMES_A_CALL, (at + 1) * NAMES_A_CALL),
+    );
+    return Promise.all(parts.map((part) => this.#run<Reply>(operation, part)));
+  }
+
+  #run<Reply>(operation: string, args: readonly ScriptArgument[]): Promise<Reply> {
+    const { client, prefix } = this.#options;
+    return answered(script.run(client, [], [prefix, operation, ...args])) as Promise<Reply>;
+  }
+}
+
+function waitOf(nextInMs: number): number {
+  return nextInMs < 0 ? Infinity : nextInMs;
+}
+
+/** A message that was lent before may have arrived. It says so, and workers look for a copy. */
+function publicationOf([queue, , text, wasLent]: Loan): Publication {
+  return { queue, priority: messagePriority(text), text: (wasLent === 1 ? markRequeued(text) : undefined) ?? text };
+}

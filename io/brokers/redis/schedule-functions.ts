@@ -1,0 +1,88 @@
+import { markLength } from '#core/queue-contents/content-name.ts';
+import { BrokerKeys } from '../broker-keys.ts';
+
+/** One call handles so many messages at most. */
+export const MESSAGES_A_CALL = 200;
+/** Celery's workers remember revoked ids for the same time. */
+export const REVOKED_MS = 3 * 3_600_000;
+
+const keys = new BrokerKeys('');
+
+/**
+ * The data of the schedule, and the Lua functions with which `scheduleScript` changes it.
+ *
+ * The keys, after `BrokerKeys.schedule`:
+ * - `entries:<queue>`, a hash: a message's mark → the JSON `[name, list]`, a line break, and its text
+ * - `due:<queue>`, a sorted set: the marks, by the millisecond at which each is due
+ * - `lent:<queue>`, a sorted set: the marks of messages on their way to RabbitMQ, by the time at which they are due again
+ * - `names`, a sorted set in the order of text: `<id>\n<copy>\n<mark>\n<queue>`, where the first two are JSON
+ * - `queues`, a sorted set: the queues that have messages, by the time of their first
+ * - `off`, a set: the queues without a schedule
+ * - `revoked`, a sorted set: ids that were revoked recently, by that time
+ */
+export const scheduleFunctions = `
+local prefix = ARGV[1]
+local base, marked, rules = prefix .. '${keys.schedule}', prefix .. '${keys.marked}', prefix .. '${keys.traffic}'
+local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
+local time = redis.call('TIME')
+local now = time[1] * 1000 + time[2] / 1000
+local function whole(number) return string.format('%.0f', math.ceil(number)) end
+local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
+local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
+local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
+local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
+local function noteFirst(queue)
+  local _, due, lent = keysOf(queue)
+  local first = firstOf(due)
+  if first < math.huge and isOff(queue) then first = 0 end
+  first = math.min(first, firstOf(lent))
+  if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
+end
+local function named(start)
+  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\\n', '(' .. start .. '\\v', 'LIMIT', 0, ${MESSAGES_A_CALL})
+end
+local function placeIn(name) return string.match(name, '\\n(%x+)\\n([^\\n]*)$') end
+local function read(queue, mark)
+  local entry = redis.call('HGET', (keysOf(queue)), mark)
+  if not entry then return end
+  local at = string.find(entry, '\\n', 1, true)
+  local head = cjson.decode(string.sub(entry, 1, at - 1))
+  return string.sub(entry, at + 1), head[1], head[2]
+end
+local function remove(queue, mark, name)
+  local entries, due, lent = keysOf(queue)
+  if name then redis.call('ZREM', names, name) end
+  redis.call('HDEL', entries, mark)
+  return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
+end
+local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
+local function markFor(queue, start)
+  for _, name in ipairs(named(start)) do
+    local mark, home = placeIn(name)
+    if home == queue then return mark end
+  end
+  local mark = start
+  repeat mark = string.sub(redis.sha1hex(mark), 1, ${markLength}) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
+  return mark
+end
+local function put(queue, list, start, delayMs, text)
+  local entries, due, lent = keysOf(queue)
+  local mark = markFor(queue, start)
+  local name = start .. '\\n' .. mark .. '\\n' .. queue
+  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\\n' .. text)
+  redis.call('ZADD', names, 0, name)
+  redis.call('ZADD', due, whole(now + delayMs), mark)
+  -- The message may come back before its sender has confirmed it. The confirmation must not remove it then.
+  redis.call('ZREM', lent, mark)
+  noteFirst(queue)
+end
+-- Taking the message counted as a start for the rate limit, but its task has not begun.
+local function giveStartBack(queue)
+  local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
+  local key = rules .. ':next:' .. queue
+  if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
+end
+local function isRevoked(id)
+  return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - ${REVOKED_MS}
+end
+`;

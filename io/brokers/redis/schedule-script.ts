@@ -1,0 +1,216 @@
+import { BrokerKeys, MARKED_SECONDS } from '../broker-keys.ts';
+import { MESSAGES_A_CALL, REVOKED_MS, scheduleFunctions } from './schedule-functions.ts';
+import { ring } from './scripts.ts';
+
+/** One call stops after about so many bytes. */
+const BYTES_A_CALL = 2 * 1024 * 1024;
+/** A message that was lent and not confirmed is due again after this time. RabbitMQ confirms within half of it. */
+const LENT_MS = 30_000;
+/** How soon a message is due again that its queue did not take. */
+const REFUSED_MS = 1_000;
+/** Celery's workers remember as many revoked ids. */
+const MOST_REVOKED = 50_000;
+/** All workers answer one request of a client within this time. */
+const SPEAKER_MS = 1_000;
+/** What one answer to `celery inspect scheduled` has at most. */
+const MOST_INSPECTED = 1_000;
+
+const keys = new BrokerKeys('');
+
+/**
+ * The schedule: messages that wait for their eta. The operator, the TypeScript worker and the launcher all run this script.
+ * ARGV: the prefix of the keys, the name of an operation, and its arguments. All times are those of the server.
+ *
+ * Two messages with the same id and the same `copy` are one. A message without a list belongs to RabbitMQ: `release` lends
+ * it to the caller, who sends it and then calls `confirm`.
+ */
+export const scheduleScript = `${ring}${scheduleFunctions}
+local operations = {}
+
+-- The two keys of the worker's books, then for each message: queue, list, id, copy, tag (empty if it is not in the
+-- books), milliseconds until it is due, text. Returns a verdict for each.
+function operations.store()
+  local books, index, verdicts = ARGV[3], ARGV[4], {}
+  for i = 5, #ARGV, 7 do
+    local queue, list, id, copy, tag, delayMs, text = unpack(ARGV, i, i + 6)
+    local verdict = isRevoked(id) and 'Revoked' or isOff(queue) and 'Off' or 'Stored'
+    verdicts[#verdicts + 1] = verdict
+    if verdict == 'Stored' then
+      local wasHeld = tag ~= '' and redis.call('HDEL', books, tag) == 1
+      if wasHeld then
+        redis.call('ZREM', index, tag)
+        giveStartBack(queue)
+      end
+      -- On Redis, a message that has left the books is in its queue or here already.
+      if wasHeld or list == '' then put(queue, list, cjson.encode(id) .. '\\n' .. cjson.encode(copy), delayMs, text) end
+    end
+  end
+  return verdicts
+end
+
+-- The queues, or none for all. Returns the milliseconds until the next message is due or -1, the receipt for confirm,
+-- and for each lent message: queue, mark, text, 1 if it was lent before.
+function operations.release()
+  local wanted = #ARGV > 2 and {unpack(ARGV, 3)} or redis.call('ZRANGEBYSCORE', queues, '-inf', now, 'LIMIT', 0, 20)
+  local left, bytes, receipt, loans, first = ${MESSAGES_A_CALL}, 0, whole(now + ${LENT_MS}), {}, math.huge
+  local function move(queue, from, upTo)
+    local _, due, lent = keysOf(queue)
+    for _, mark in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, left)) do
+      if bytes > ${BYTES_A_CALL} then return end
+      local text, name, list = read(queue, mark)
+      left, bytes = left - 1, bytes + #(text or '')
+      if list == '' then
+        redis.call('ZREM', due, mark)
+        redis.call('ZADD', lent, receipt, mark)
+        loans[#loans + 1] = {queue, mark, text, from == lent and 1 or 0}
+      elseif list and type(redis.pcall('LLEN', list)) ~= 'number' then
+        redis.call('ZREM', due, mark)
+        redis.call('ZADD', lent, whole(now + ${REFUSED_MS}), mark)
+      else
+        -- The removal comes first: a server that is full lets a script go on once it has written.
+        remove(queue, mark, name)
+        if list then redis.call('LPUSH', list, text) end
+      end
+    end
+  end
+  for _, queue in ipairs(wanted) do
+    if (tonumber(redis.call('ZSCORE', queues, queue)) or math.huge) <= now then
+      local _, due, lent = keysOf(queue)
+      move(queue, lent, now)
+      move(queue, due, isOff(queue) and '+inf' or now)
+      noteFirst(queue)
+      ring(prefix .. '${keys.bell('')}' .. queue)
+    end
+    first = math.min(first, tonumber(redis.call('ZSCORE', queues, queue)) or math.huge)
+  end
+  return {inMs(#ARGV > 2 and first or firstOf(queues)), receipt, loans}
+end
+
+-- The receipt, then for each lent message: queue, mark, 1 if RabbitMQ has it or 0 if it surely has not.
+function operations.confirm()
+  for i = 4, #ARGV, 3 do
+    local queue, mark, isSent = unpack(ARGV, i, i + 2)
+    local _, due, lent = keysOf(queue)
+    if tonumber(redis.call('ZSCORE', lent, mark)) == tonumber(ARGV[3]) then
+      if isSent == '1' then
+        drop(queue, mark)
+      else
+        redis.call('ZREM', lent, mark)
+        redis.call('ZADD', due, whole(now + ${REFUSED_MS}), mark)
+      end
+      noteFirst(queue)
+    end
+  end
+end
+
+-- The ids. Their messages are marked and due at once: only a worker can call errbacks and tell a chord.
+function operations.revoke()
+  for i = 3, #ARGV do
+    redis.call('ZADD', revoked, whole(now), ARGV[i])
+    for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
+      local mark, queue = placeIn(name)
+      redis.call('ZADD', marked, time[1], ARGV[i])
+      redis.call('EXPIRE', marked, ${MARKED_SECONDS})
+      redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, mark)
+      noteFirst(queue)
+    end
+  end
+  redis.call('ZREMRANGEBYRANK', revoked, 0, -${MOST_REVOKED + 1})
+  redis.call('PEXPIRE', revoked, ${REVOKED_MS})
+end
+
+-- The ids. Returns those that have a message here, in any queue: a retry may name another one.
+function operations.find()
+  local found = {}
+  for i = 3, redis.call('EXISTS', names) == 1 and #ARGV or 0 do
+    if named(cjson.encode(ARGV[i]))[1] then found[#found + 1] = ARGV[i] end
+  end
+  return found
+end
+
+-- The ids. Removes their messages, except those that are lent, and returns the ids of the removed ones.
+function operations.withdraw()
+  local found = {}
+  for i = 3, redis.call('EXISTS', names) == 1 and #ARGV or 0 do
+    for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
+      local mark, queue = placeIn(name)
+      if redis.call('ZSCORE', (select(2, keysOf(queue))), mark) then
+        remove(queue, mark, name)
+        noteFirst(queue)
+        found[#found + 1] = ARGV[i]
+      end
+    end
+  end
+  return found
+end
+
+-- The queue, and a mark or nothing for any messages. Returns how many were dropped.
+function operations.drop()
+  local queue, dropped, bytes = ARGV[3], 0, 0
+  local entries, due, lent = keysOf(queue)
+  local from = redis.call('EXISTS', due) == 1 and due or lent
+  for _, mark in ipairs(ARGV[4] and {ARGV[4]} or redis.call('ZRANGE', from, 0, ${MESSAGES_A_CALL - 1})) do
+    if bytes > ${BYTES_A_CALL} then break end
+    bytes = bytes + redis.call('HSTRLEN', entries, mark)
+    dropped = dropped + drop(queue, mark)
+  end
+  noteFirst(queue)
+  return dropped
+end
+
+-- The queue, and 1 for on or 0 for off.
+function operations.turn()
+  redis.call(ARGV[4] == '1' and 'SREM' or 'SADD', off, ARGV[3])
+  noteFirst(ARGV[3])
+end
+
+-- The queues. Returns the milliseconds until any message is due or -1, (queue, count) of those with messages, and
+-- those that are off.
+function operations.count()
+  local counts, closed = {}, {}
+  for i = 3, redis.call('EXISTS', queues, off) > 0 and #ARGV or 0 do
+    local count = redis.call('HLEN', (keysOf(ARGV[i])))
+    if count > 0 then counts[#counts + 1] = {ARGV[i], count} end
+    if isOff(ARGV[i]) then closed[#closed + 1] = ARGV[i] end
+  end
+  return {inMs(firstOf(queues)), counts, closed}
+end
+
+-- The queue, how many messages to skip, the most messages. Returns (mark, text) of the next ones.
+function operations.read()
+  local queue, found, bytes = ARGV[3], {}, 0
+  local last = ARGV[4] + math.min(ARGV[5], ${MESSAGES_A_CALL}) - 1
+  for _, mark in ipairs(redis.call('ZRANGE', (select(2, keysOf(queue))), ARGV[4], last)) do
+    if bytes > ${BYTES_A_CALL} then break end
+    local text = read(queue, mark) or ''
+    found[#found + 1], bytes = {mark, text}, bytes + #text
+  end
+  return found
+end
+
+-- The queue and a mark. Returns how many messages are due before it and its text, or nothing.
+function operations.get()
+  local rank = redis.call('ZRANK', (select(2, keysOf(ARGV[3]))), ARGV[4])
+  return rank and {rank, read(ARGV[3], ARGV[4]) or ''}
+end
+
+-- A worker's nodename, then its queues. Returns the first texts of those queues for which it speaks at present.
+function operations.inspect()
+  local texts, bytes = {}, 0
+  for i = 4, #ARGV do
+    local speaker = base .. 'speaker:' .. ARGV[i]
+    local marks = redis.call('ZRANGE', (select(2, keysOf(ARGV[i]))), 0, ${MOST_INSPECTED - 1})
+    if marks[1] and (redis.call('GET', speaker) or ARGV[3]) == ARGV[3] then
+      redis.call('SET', speaker, ARGV[3], 'PX', ${SPEAKER_MS})
+      for _, mark in ipairs(marks) do
+        if #texts == ${MOST_INSPECTED} or bytes > ${BYTES_A_CALL} then return texts end
+        texts[#texts + 1] = read(ARGV[i], mark) or ''
+        bytes = bytes + #texts[#texts]
+      end
+    end
+  end
+  return texts
+end
+
+return operations[ARGV[2]]()
+`;

@@ -1,0 +1,69 @@
+import type { Delivery } from './broker.ts';
+
+/** A claimed message whose eta is in the future. */
+export interface EarlyMessage {
+  readonly delivery: Delivery;
+  readonly id: string;
+  readonly retries: number;
+  /** As the sender wrote it. */
+  readonly eta: string;
+  /** The time until the eta by the worker's clock. So the clock of the broker need not agree with it. */
+  readonly delayMs: number;
+}
+
+/**
+ * `Stored`: the worker no longer has the message. `Revoked`: the worker has to end its task as revoked. `Off`: the queue
+ * has no schedule, so the worker keeps the message until it is due.
+ */
+export type StoreVerdict = 'Stored' | 'Revoked' | 'Off';
+
+/** Where messages wait for their eta, as a worker uses it. Methods throw `BrokerUnavailable` and nothing else. */
+export interface WorkerSchedule {
+  /** Moves claimed messages into the schedule. May be repeated after an error. */
+  store(messages: readonly EarlyMessage[]): Promise<readonly StoreVerdict[]>;
+  /**
+   * Moves some due messages to the back of these queues. Resolves to the milliseconds until the next one is due: 0 if
+   * more are due now, `Infinity` if there is none.
+   */
+  release(queues: readonly string[]): Promise<number>;
+  /** Makes the messages with these ids due at once, for a worker to end them as revoked. Holds for later ones too. */
+  revoke(ids: readonly string[]): Promise<void>;
+  /**
+   * The texts of the first messages of these queues. Of the workers that ask at about the same time only one gets those
+   * of a queue, so a client that asks all workers sees each message once.
+   */
+  listFor(nodename: string, queues: readonly string[]): Promise<readonly string[]>;
+}
+
+/** The same schedule, which calls `stored` with the tags of the messages that the worker no longer has. */
+export function afterStoring(schedule: WorkerSchedule, stored: (tags: readonly string[]) => void): WorkerSchedule {
+  return {
+    store: async (messages) => {
+      const verdicts = await schedule.store(messages);
+      stored(messages.filter((_each, at) => verdicts[at] === 'Stored').map(({ delivery }) => delivery.tag));
+      return verdicts;
+    },
+    release: (queues) => schedule.release(queues),
+    revoke: (ids) => schedule.revoke(ids),
+    listFor: (nodename, queues) => schedule.listFor(nodename, queues),
+  };
+}
+
+/** The schedule as the operator uses it. Methods throw `BrokerUnavailable` and nothing else. */
+export interface OperatorSchedule extends Pick<WorkerSchedule, 'revoke'> {
+  /** Like `WorkerSchedule.release`, for every queue. */
+  releaseAll(): Promise<number>;
+  /** While the schedule of a queue is off, it takes no messages, and all that it has count as due. */
+  turn(queue: string, isOn: boolean): Promise<void>;
+  /** Calls `revoked` with the ids of each `revoke` that is sent to the workers. Returns a function that ends this. */
+  hearRevokes(revoked: (ids: readonly string[]) => void): () => void;
+}
+
+export interface ScheduleReading {
+  /** The number of messages, by queue. Queues without any are missing. */
+  readonly counts: ReadonlyMap<string, number>;
+  /** The queues whose schedule is off, of those that were asked for. */
+  readonly off: ReadonlySet<string>;
+  /** When the next message of any queue is due. `Infinity` if there is none. */
+  readonly nextInMs: number;
+}

@@ -1,0 +1,86 @@
+"""Sends due messages to RabbitMQ, on a connection of its own that waits for confirmations."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import time
+from base64 import b64decode
+from typing import Sequence
+
+from amqp import Message
+from amqp.exceptions import ChannelError, MessageNacked
+from celery import Celery
+from kombu import Connection
+
+from ..pod_status import log
+
+ANSWER_SECONDS = 10
+# No further message is sent after this time, so that all are confirmed while they are still lent.
+BATCH_SECONDS = 10
+OPTIONS = {'confirm_publish': True, 'read_timeout': ANSWER_SECONDS, 'write_timeout': ANSWER_SECONDS}
+PROPERTIES = ('correlation_id', 'reply_to', 'priority', 'delivery_mode', 'expiration')
+
+
+class DueSender:
+    def __init__(self, app: Celery) -> None:
+        self._app = app
+        self._connection: Connection = None
+
+    def send(self, messages: Sequence[tuple[str, bytes]]) -> list[bool | None]:
+        """See `SendDue`. Never raises."""
+        fates: list[bool | None] = [False] * len(messages)
+        ends_at = time.monotonic() + BATCH_SECONDS
+        try:
+            self._connect()
+            for at, (queue, text) in enumerate(messages):
+                if time.monotonic() > ends_at:
+                    break
+                message = _message_of(text)
+                fates[at] = None
+                fates[at] = self._publish(queue, message)
+        except Exception as error:
+            log(f'due messages could not be sent to RabbitMQ, the worker tries again: {error!r}')
+            self._disconnect()
+        return fates
+
+    def _publish(self, queue: str, message: Message) -> bool:
+        channel = self._connection.default_channel
+        try:
+            channel.basic_publish(message, exchange='', routing_key=queue, mandatory=True, timeout=ANSWER_SECONDS)
+        except MessageNacked:
+            return False  # The queue is full.
+        except ChannelError:
+            # The queue is missing. A confirmation follows all the same, and must not count for the next message.
+            self._disconnect()
+            self._connect()
+            return False
+        return True
+
+    def _connect(self) -> None:
+        """A connection that broke while it was idle would leave the fate of the first message unknown."""
+        if self._connection is not None:
+            try:
+                self._connection.default_channel.basic_qos(0, 0, False)
+            except Exception:
+                self._disconnect()
+        if self._connection is None:
+            self._connection = self._app.connection_for_write(transport_options=OPTIONS)
+            self._connection.connect()
+
+    def _disconnect(self) -> None:
+        connection, self._connection = self._connection, None
+        with contextlib.suppress(Exception):
+            connection.collect()
+
+
+def _message_of(text: bytes) -> Message:
+    payload = json.loads(text)
+    properties = {name: payload['properties'].get(name) for name in PROPERTIES}
+    return Message(
+        b64decode(payload['body']),
+        content_type=payload.get('content-type'),
+        content_encoding=payload.get('content-encoding'),
+        application_headers=payload['headers'],
+        **properties,
+    )

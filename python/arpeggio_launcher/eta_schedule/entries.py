@@ -1,0 +1,61 @@
+"""What the schedule keeps of a message, on each broker.
+
+Only the queues of the pool have a schedule. Others, such as a broadcast queue, may belong to this one worker.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import Any, Callable
+
+from celery.worker.request import Request
+from kombu.transport.redis import Transport
+from kombu.utils.json import dumps
+
+from ..intake import Intake
+from ..on_rabbitmq.held_messages import entry_of
+from .schedule import Entry
+
+# RabbitMQ would mistake its own headers for news (`core/celery/amqp-message.ts`). kombu has decompressed the body.
+DROPPED_HEADER = re.compile(r'x-(death|delivery-count|acquired-count|(first|last)-death-\w+|opt-.*)|compression')
+# `messageId` in `io/brokers/message-text.ts` relies on these coming before the headers of users.
+FIRST_HEADERS = ('lang', 'task', 'id')
+
+
+class EntriesOnRedis:
+    def __init__(self, queues: list[str], prefix: str) -> None:
+        self._queues = queues
+        self._prefix = prefix
+        self._delivering = ''
+
+    def note_queue(self, deliver: Callable[..., None], transport: Transport, message: object, queue: str) -> None:
+        """The message itself names only its exchange and its routing key."""
+        self._delivering = queue
+        deliver(transport, message, queue)
+
+    def entry_for(self, request: Request) -> Entry | None:
+        message, queue = request.message, self._delivering
+        channel, tag = message.channel, message.delivery_tag
+        if queue not in self._queues or queue in channel._fanout_queues:
+            return None
+        name = channel._q_for_pri(queue, channel._get_message_priority(message._raw, reverse=False))
+        return Entry(queue, self._prefix + name, request.id, tag, tag, dumps(message._raw))
+
+
+class EntriesOnRabbit:
+    def __init__(self, queues: list[str], intake: Intake) -> None:
+        self._queues = queues
+        self._intake = intake
+
+    def entry_for(self, request: Request) -> Entry | None:
+        message, queue = request.message, self._intake.queue_of(request)
+        if queue not in self._queues:
+            return None
+        payload: dict[str, Any] = json.loads(entry_of(message, queue))[0]
+        headers = payload['headers']
+        names = sorted(headers, key=lambda name: name not in FIRST_HEADERS)
+        payload['headers'] = {name: headers[name] for name in names if not DROPPED_HEADER.fullmatch(name)}
+        # Two messages with one id and different etas are no copies: Celery runs both.
+        copy = f'{request.request_dict.get("retries") or 0} {request.request_dict.get("eta")}'
+        return Entry(queue, '', request.id, copy, '', json.dumps(payload))

@@ -1,0 +1,77 @@
+"""Lets `revoke` and `inspect scheduled` reach the messages in the schedule."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from base64 import b64decode
+from typing import Any, Callable
+
+from celery import current_app
+from kombu.message import Message
+from kombu.pidbox import Node
+from kombu.serialization import prepare_accept_content
+
+from ..pod_status import log
+from ..servers import REDIS_ERRORS
+from ..shared_with_operator import HELD_ONLY_ARGUMENT
+from .schedule import Schedule
+
+# Celery gives its timers for an eta this priority.
+TIMER_PRIORITY = 6
+
+
+class RemoteControl:
+    def __init__(self, schedule: Schedule) -> None:
+        self._schedule = schedule
+
+    def include_schedule(
+        self, handle: Callable[..., Any], node: Node, method: str, arguments: dict[str, Any] | None = None
+    ) -> Any:
+        answer, given = handle(node, method, arguments), arguments or {}
+        if method in ('revoke', 'terminate'):
+            self._revoke(given.get('task_id') or [])
+        if method in ('scheduled', 'dump_schedule') and not given.get(HELD_ONLY_ARGUMENT):
+            return [*answer, *(_shown(text, node.hostname) for text in self._schedule.texts_for(node.hostname))]
+        return answer
+
+    def _revoke(self, ids: str | list[str]) -> None:
+        """The operator does the same. Either is enough."""
+        try:
+            self._schedule.revoke([ids] if isinstance(ids, str) else ids)
+        except REDIS_ERRORS as error:
+            log(f'the schedule could not be told about revoked tasks: {error}')
+
+
+def _shown(text: bytes, node_name: str) -> dict[str, Any]:
+    """A message in the form of Celery's own answer."""
+    payload = json.loads(text)
+    properties = payload['properties']
+    fields = {**payload['headers'], **_body_of(payload)}
+    request = {
+        'id': fields.get('id'),
+        'name': fields.get('task'),
+        'args': fields.get('args', fields.get('argsrepr')),
+        'kwargs': fields.get('kwargs', fields.get('kwargsrepr')),
+        'type': fields.get('task'),
+        'hostname': node_name,
+        'time_start': None,
+        'acknowledged': False,
+        'delivery_info': {'redelivered': False, **properties['delivery_info'], 'priority': properties.get('priority')},
+        'worker_pid': None,
+    }
+    return {'eta': fields.get('eta'), 'priority': TIMER_PRIORITY, 'request': request}
+
+
+def _body_of(payload: dict[str, Any]) -> dict[str, Any]:
+    """The arguments, and with protocol 1 all other fields. Empty if the application does not accept the body."""
+    with contextlib.suppress(Exception):
+        body = Message(
+            b64decode(payload['body']),
+            content_type=payload['content-type'],
+            content_encoding=payload['content-encoding'],
+            headers=payload['headers'],
+            accept=prepare_accept_content(current_app.conf.accept_content),
+        ).decode()
+        return body if isinstance(body, dict) else {'args': body[0], 'kwargs': body[1]}
+    return {}

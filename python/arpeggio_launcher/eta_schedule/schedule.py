@@ -1,0 +1,103 @@
+"""Calls the script of the schedule, and moves messages back into their queues when they are due."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import threading
+import time
+from typing import Any, Callable, NamedTuple, Sequence
+
+from ..books_of_held_messages import Books
+from ..intake import is_shutting_down
+from ..pod_status import log
+from ..servers import REDIS_ERRORS
+from ..shared_with_operator import SCHEDULE_LUA
+
+# How often to look for messages that other workers have stored. Each worker knows at once about its own.
+LOOK_SECONDS = 1
+CLOSE_WITHIN_SECONDS = 5
+
+
+class Entry(NamedTuple):
+    """A message, with the arguments of the operation `store`."""
+
+    queue: str
+    # The key of its list. Empty with RabbitMQ.
+    list_key: str
+    task_id: str
+    copy: str
+    # Empty if the message is not in the books.
+    tag: str
+    text: str
+
+
+# Sends (queue, text) to RabbitMQ. Says of each message whether it arrived, or None if that is unknown.
+SendDue = Callable[[Sequence['tuple[str, bytes]']], Sequence['bool | None']]
+
+
+class Schedule:
+    def __init__(self, books: Books, queues: list[str]) -> None:
+        self._books = books
+        self._queues = queues
+        self._script = books.client.register_script(SCHEDULE_LUA)
+        self._look_at = 0.0
+        self._changed = threading.Condition()
+        self._releasing = threading.Lock()
+
+    def store(self, entry: Entry, delay_seconds: float) -> str:
+        """Returns `Stored`, `Revoked` or `Off` (`StoreVerdict` in `io/brokers/schedule.ts`)."""
+        books = self._books
+        *place, text = entry
+        (verdict,) = self._call('store', books.messages_key, books.index_key, *place, delay_seconds * 1000, text)
+        self._look_within(delay_seconds)
+        return str(verdict.decode())
+
+    def revoke(self, ids: Sequence[str]) -> None:
+        self._call('revoke', *ids)
+        self._look_within(0)
+
+    def texts_for(self, node_name: str) -> list[bytes]:
+        """The first messages of those queues about which no other worker is answering a client."""
+        return list(self._call('inspect', node_name, *self._queues))
+
+    def release_for_ever(self, send_due: SendDue | None) -> None:
+        while True:
+            with self._changed:
+                while time.monotonic() < self._look_at:
+                    self._changed.wait(self._look_at - time.monotonic())
+                self._look_at = math.inf
+            seconds: float = LOOK_SECONDS
+            with self._releasing:
+                if is_shutting_down():
+                    return
+                try:
+                    with contextlib.suppress(*REDIS_ERRORS):
+                        seconds = min(seconds, self._release(send_due))
+                except Exception as error:  # Without this thread, due messages would depend on the operator.
+                    log(f'due messages could not go to their queues: {error!r}')
+            self._look_within(seconds)
+
+    def close(self) -> None:
+        """Waits for messages that are on their way to RabbitMQ. They would be sent a second time."""
+        self._releasing.acquire(timeout=CLOSE_WITHIN_SECONDS)
+
+    def _release(self, send_due: SendDue | None) -> float:
+        """Returns the seconds until it has to be called again."""
+        next_in_ms, receipt, loans = self._call('release', *self._queues)
+        if not loans or send_due is None:
+            return math.inf if next_in_ms < 0 else float(next_in_ms) / 1000
+        fates = send_due([(queue.decode(), text) for queue, _, text, _ in loans])
+        # A message with an unknown fate stays lent, and is sent again when that is over.
+        known = [(queue, mark, int(fate)) for (queue, mark, *_), fate in zip(loans, fates) if fate is not None]
+        self._call('confirm', receipt, *(value for each in known for value in each))
+        return 0 if all(fates) else math.inf
+
+    def _look_within(self, seconds: float) -> None:
+        with self._changed:
+            if time.monotonic() + seconds < self._look_at:
+                self._look_at = time.monotonic() + seconds
+                self._changed.notify()
+
+    def _call(self, operation: str, *args: str | bytes | float) -> Any:
+        return self._script(args=[self._books.prefix, operation, *args])

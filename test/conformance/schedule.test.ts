@@ -1,0 +1,199 @@
+import { describe, expect, onTestFinished, test } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { parseConnection } from '#core/connection/connection.ts';
+import type { Delivery } from '#io/brokers/broker.ts';
+import { messageId, messagePriority } from '#io/brokers/message-text.ts';
+import { openOperatorBroker } from '#io/brokers/open.ts';
+import { openConsumer } from '#io/brokers/open-consumer.ts';
+import type { PlacedEntry } from '#io/brokers/queue-contents.ts';
+import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
+import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { redisOfFile } from '../support/redis-of-file.ts';
+
+const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const within = { timeout: 60_000 };
+const HOUR = 3_600_000;
+const eta = '2100-01-01T00:00:00+00:00';
+let last = 0;
+
+function textOf(queue: string, id: string, priority = 0): string {
+  const [argsText, kwargsText] = ['[]' as JsonText, '{}' as JsonText];
+  return encodeTaskMessage({ id, task: 't', argsText, kwargsText, queue, priority, eta, deliveryTag: id });
+}
+
+/** The operator's broker and a worker's, on a queue and a prefix of their own. */
+async function lab(url: string) {
+  const queue = `later${(last += 1)}`;
+  const prefixKey = url === redis.url() ? 'keyPrefix' : 'resultKeyPrefix';
+  const settings = parseConnection({ broker: url, results: redis.url(), [prefixKey]: `${queue}:` });
+  if (!settings.ok) throw new Error(settings.error.message);
+  const { keyPrefix: prefix, amqp } = settings.value;
+  const [client, open] = [redis.client(), () => redis.client()];
+  const opened = await openOperatorBroker(settings.value, { client, db: 0, prefix, runId: '', openSubscriber: open });
+  if (!opened.ok) throw new Error(opened.error.message);
+  const { broker } = opened.value;
+  await broker.prepare?.({ queue });
+  const results = { db: 0, prefix: '', expiresSeconds: 60 };
+  const about = { ca: undefined, name: 'test', resultPrefix: '', onError: () => undefined };
+  const place = { client, db: 0, prefix, amqp, openBlocking: open };
+  const worker = await openConsumer({ ...place, ...about, queues: [queue], podUid: 'pod', results });
+  onTestFinished(async () => {
+    await Promise.all([worker.close(), broker.close()]);
+  });
+  const { consumer } = worker;
+  const schedule = consumer.schedule!;
+  const send = (id: string, priority = 0): Promise<void> => {
+    const destination = { broker: 'arpeggio', queue, priority: undefined, isForCelery: false } as const;
+    return broker.publish([{ destination, message: textOf(queue, id, priority) }]);
+  };
+  const claim = async (): Promise<Delivery> => {
+    for (;;) {
+      const [delivery] = await consumer.claim(1);
+      if (delivery !== undefined) return delivery;
+      await consumer.awaitWork(AbortSignal.timeout(200));
+    }
+  };
+  const store = async (delivery: Delivery, delayMs: number, itsEta = eta): Promise<unknown> => {
+    const id = messageId(delivery.text) ?? '';
+    return (await schedule.store([{ delivery, id, retries: 0, eta: itsEta, delayMs }]))[0];
+  };
+  const later = async (id: string, delayMs = HOUR, priority = 0): Promise<unknown> => {
+    await send(id, priority);
+    return store(await claim(), delayMs);
+  };
+  const counts = async (): Promise<object> => {
+    const { waiting, taken, schedule: read } = await broker.readDepths({ queues: [queue], podUids: [] });
+    return { waiting: waiting.get(queue), taken: taken?.length, scheduled: read?.counts.get(queue) ?? 0 };
+  };
+  const releaseUntil = (expected: object): Promise<void> =>
+    expect.poll(() => schedule.release([queue]).then(counts), within).toEqual(expected);
+  const keysLeft = (): Promise<string[]> => client.keys(`${prefix}arp:eta:*`);
+  return { queue, broker, schedule, send, claim, store, later, counts, releaseUntil, keysLeft };
+}
+
+describe.each([
+  ['Redis', () => redis.url()],
+  ['RabbitMQ', () => rabbit.url],
+])('the schedule with %s', (name, url) => {
+  test('takes a message from its worker, and gives back only what is due, as it was', async () => {
+    const { queue, schedule, claim, later, counts, releaseUntil } = await lab(url());
+    expect([await later('tomorrow'), await later('soon', 1, 3)]).toEqual(['Stored', 'Stored']);
+    expect(await counts()).toEqual({ waiting: 0, taken: 0, scheduled: 2 });
+    await releaseUntil({ waiting: 1, taken: 0, scheduled: 1 });
+    expect(await schedule.release([queue])).toBeGreaterThan(HOUR / 2);
+    const { text } = await claim();
+    expect(messageId(text)).toBe('soon');
+    expect(JSON.parse(text)).toMatchObject({ headers: { eta } });
+    if (name === 'Redis') expect([text, messagePriority(text)]).toEqual([textOf(queue, 'soon', 3), 3]);
+  });
+
+  test('keeps a message once that is stored twice, and both of two with one id and different etas', async () => {
+    const { send, claim, store, counts } = await lab(url());
+    await send('same');
+    const delivery = await claim();
+    await store(delivery, HOUR);
+    await store(delivery, HOUR);
+    expect(await counts()).toMatchObject({ scheduled: 1 });
+    await send('same');
+    await store(await claim(), HOUR, '2101-01-01T00:00:00+00:00');
+    expect(await counts()).toMatchObject({ scheduled: 2 });
+  });
+
+  test('is searched by find and by withdraw, which leaves nothing behind', async () => {
+    const { queue, broker, later, keysLeft } = await lab(url());
+    await later('step');
+    const ids = new Set(['step']);
+    expect(await broker.find(queue, ids)).toEqual(ids);
+    expect(await broker.withdraw(queue, ids)).toEqual(ids);
+    expect(await keysLeft()).toEqual([]);
+  });
+
+  test('gives a revoked message back at once and marked, and takes none that was revoked before', async () => {
+    const { broker, claim, later, releaseUntil } = await lab(url());
+    await later('ab');
+    await later('a');
+    await broker.schedule.revoke(['a', 'early']);
+    await releaseUntil({ waiting: 1, taken: 0, scheduled: 1 });
+    const delivery = await claim();
+    expect([messageId(delivery.text), delivery.isWithdrawn]).toEqual(['a', true]);
+    expect(await later('early')).toBe('Revoked');
+  });
+
+  test('gives everything back when it is turned off, and takes messages again when it is on', async () => {
+    const { queue, broker, claim, store, later, counts } = await lab(url());
+    await later('one');
+    await broker.schedule.turn(queue, false);
+    await broker.schedule.releaseAll();
+    await expect.poll(counts, within).toEqual({ waiting: 1, taken: 0, scheduled: 0 });
+    const delivery = await claim();
+    expect(await store(delivery, HOUR)).toBe('Off');
+    await broker.schedule.turn(queue, true);
+    expect(await store(delivery, HOUR)).toBe('Stored');
+  });
+
+  test('uses up neither the rate limit nor a place of its queue', async () => {
+    const { queue, broker, later, send, claim } = await lab(url());
+    await broker.setRules(new Map([[queue, { isPaused: false, maxInFlight: 1, everyMs: HOUR }]]));
+    await later('one');
+    await later('two');
+    await send('now');
+    expect(messageId((await claim()).text)).toBe('now');
+  });
+
+  test('is listed in the order of time, and loses what a person deletes or purges', async () => {
+    const { queue, broker, schedule, later, keysLeft } = await lab(url());
+    for (const [id, hours] of Object.entries({ c: 3, a: 1, b: 2 })) await later(id, hours * HOUR);
+    const { waiting } = broker.contentsOf(queue);
+    const listed: PlacedEntry[] = [];
+    for await (const each of waiting.read({ start: 1 })) listed.push(each);
+    expect(listed.map(({ position, entry }) => `${position} ${messageId(entry.head)}`)).toEqual(['2 b', '3 c']);
+    expect(await (await waiting.find(listed[0]!.entry.mark))?.remove()).toBe(true);
+    const [first, second] = await Promise.all(['w@1', 'w@2'].map((worker) => schedule.listFor(worker, [queue])));
+    expect([first?.map(messageId), second]).toEqual([['a', 'c'], []]);
+    await waiting.purge();
+    expect((await keysLeft()).filter((key) => !key.includes(':speaker:'))).toEqual([]);
+  });
+});
+
+describe('a due message on its way to RabbitMQ', () => {
+  function lending(send: (schedule: RedisSchedule) => Promise<boolean | undefined>) {
+    const batches: number[] = [];
+    const schedule: RedisSchedule = new RedisSchedule({
+      client: redis.client(),
+      prefix: `lent${(last += 1)}:`,
+      lists: { listFor: () => '' },
+      sendDue: async (messages) => {
+        batches.push(messages.length);
+        const fate = await send(schedule);
+        return messages.map(() => fate);
+      },
+    });
+    const count = async (): Promise<number> => (await schedule.count(['q'])).counts.get('q') ?? 0;
+    return { schedule, batches, count };
+  }
+  const early = (id: string, delayMs = -10) => {
+    return { delivery: { queue: 'q', tag: id, text: textOf('q', id) }, id, retries: 0, eta, delayMs };
+  };
+
+  test.each([false, undefined])('stays, and is found, if its arrival is %s', async (fate) => {
+    const { schedule } = lending(() => Promise.resolve(fate));
+    await schedule.store([early('one')]);
+    await expect(schedule.releaseAll()).rejects.toThrow('did not take');
+    expect(await schedule.find(['one', 'other'])).toEqual(['one']);
+  });
+
+  test('stays if a worker with a slower clock stores it again before its sender has confirmed it', async () => {
+    const { schedule, count } = lending((own) => own.store([early('one', HOUR)]).then(() => true));
+    await schedule.store([early('one')]);
+    await schedule.releaseAll();
+    expect(await count()).toBe(1);
+  });
+
+  test('is one of a small batch, however many are due', async () => {
+    const { schedule, batches, count } = lending(() => Promise.resolve(true));
+    await schedule.store(Array.from({ length: 450 }, (_each, at) => early(`id${at}`)));
+    while ((await schedule.releaseAll()) === 0);
+    expect([batches, await count()]).toEqual([[200, 200, 50], 0]);
+  });
+});
