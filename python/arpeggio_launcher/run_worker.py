@@ -98,7 +98,7 @@ def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
     _start_thread(_keep_in_touch, parts, sender)
     _start_thread(parts.record.write_for_ever)
     _start_thread(parts.schedule.release_for_ever, DueSender(sender.app).send if parts.servers.is_rabbitmq else None)
-    _start_thread(watch_for_stall, parts.intake, sender, parts.pod.options.get('idleSeconds') or 30)
+    _start_thread(watch_for_stall, parts.intake, sender, parts.schedule, parts.pod.options.get('idleSeconds') or 30)
 
 
 def _keep_in_touch(parts: WorkerParts, consumer: Consumer) -> None:

@@ -13,6 +13,7 @@ from billiard import active_children
 from celery.worker import state
 from celery.worker.consumer import Consumer
 
+from .eta_schedule.schedule import Schedule
 from .intake import Intake
 from .pod_status import tell_end
 from .servers import REDIS_ERRORS
@@ -20,13 +21,13 @@ from .servers import REDIS_ERRORS
 LOOK_SECONDS = 5
 
 
-def watch_for_stall(intake: Intake, consumer: Consumer, most_idle_seconds: float) -> None:
+def watch_for_stall(intake: Intake, consumer: Consumer, schedule: Schedule, most_idle_seconds: float) -> None:
     """Runs in a thread of the worker."""
     taken, since = -1, None
     while True:
         time.sleep(LOOK_SECONDS)
         try:
-            before, taken = taken, sum(state.total_count.values())
+            before, taken = taken, sum(state.total_count.values()) + schedule.offered
             is_idle = taken == before and not intake.is_closed() and not state.reserved_requests
             is_stalled = is_idle and intake.work_waits(consumer)
         except (*REDIS_ERRORS, RuntimeError):  # The last: a set changed while it was read here.

@@ -38,6 +38,8 @@ SendDue = Callable[[Sequence['tuple[str, bytes]']], Sequence['bool | None']]
 
 class Schedule:
     def __init__(self, books: Books, queues: list[str]) -> None:
+        # How many messages `store` has got. A worker that does nothing else is still at work.
+        self.offered = 0
         self._books = books
         self._queues = queues
         self._script = books.client.register_script(SCHEDULE_LUA)
@@ -48,6 +50,7 @@ class Schedule:
     def store(self, entry: Entry, delay_seconds: float) -> str:
         """Returns `Stored`, `Revoked` or `Off` (`StoreVerdict` in `io/brokers/schedule.ts`)."""
         books = self._books
+        self.offered += 1
         *place, text = entry
         (verdict,) = self._call('store', books.messages_key, books.index_key, *place, delay_seconds * 1000, text)
         self._look_within(delay_seconds)
