@@ -110,7 +110,7 @@ module.exports = {
     ),
     rule(
       'only-the-local-mode-takes-shells',
-      { path: '^cli/', pathNot: '^cli/(local|testing)/' },
+      { path: '^cli/', pathNot: '^cli/(local/|testing/|kubectl/init/asking-pod)' },
       { path: '^(operator|worker-image)/' },
       'The shells of other programs run in one process in the local mode, and nowhere else.',
     ),
@@ -119,6 +119,12 @@ module.exports = {
       { path: '^cli/(local|testing)/' },
       { path: '^(operator/(?!runs/)|worker-image/(?!(runtime|tasks)/))' },
       'Of other programs only what takes its ports and its clock as arguments.',
+    ),
+    rule(
+      'init-takes-the-pod-only',
+      { path: '^cli/kubectl/init/' },
+      { path: '^(operator/(?!desired/)|worker-image/)' },
+      'init starts an image as a pool does, so it takes the pure builders of that pod.',
     ),
     rule(
       'cli-stays-in-its-process',

@@ -4,6 +4,7 @@ import { join, relative, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { durationText, ROOT } from './command.ts';
 import { declarationsOf } from './declarations.ts';
+import { embeddedPython } from './embedded-python.ts';
 import { esmBanner } from './esm-banner.ts';
 import { noticeOf, packageFolderOf, readLicense } from './licenses.ts';
 import { makeSingleFile } from './single-file.ts';
@@ -41,6 +42,7 @@ async function bundle(): Promise<readonly string[]> {
     outdir: lib,
     bundle: true,
     splitting: true,
+    define: embeddedPython,
     chunkNames: 'chunk-[hash]',
     platform: 'node',
     target: 'node22.18',

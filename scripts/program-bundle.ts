@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build, type BuildOptions, type Metafile } from 'esbuild';
-import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import { ROOT } from './command.ts';
+import { embeddedPython } from './embedded-python.ts';
 import { esmBanner } from './esm-banner.ts';
 
 const options: BuildOptions = {
@@ -13,7 +13,7 @@ const options: BuildOptions = {
   format: 'esm',
   outExtension: { '.js': '.mjs' },
   banner: { js: esmBanner },
-  define: { BUNDLED_PYTHON_SOURCES: JSON.stringify(pythonSources()) },
+  define: embeddedPython,
   sourcemap: 'linked',
   sourcesContent: false,
   legalComments: 'none',

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { ROOT } from './command.ts';
+import { embeddedPython } from './embedded-python.ts';
 import { nodeNotice, noticeOf, packageFolderOf, readLicense } from './licenses.ts';
 
 /** By this mark Node finds the place where it notes that it has a program inside. */
@@ -55,7 +56,7 @@ async function bundle(outfile: string, version: string): Promise<readonly string
     target: 'node24',
     format: 'cjs',
     // Only files of a package are found by it, and here is none.
-    define: { ARPEGGIO_VERSION: JSON.stringify(version), 'import.meta.url': '"file:///"' },
+    define: { ...embeddedPython, ARPEGGIO_VERSION: JSON.stringify(version), 'import.meta.url': '"file:///"' },
     legalComments: 'none',
     metafile: true,
     logLevel: 'warning',

@@ -1,7 +1,7 @@
 import { Option, type OptionValues } from 'commander';
 import type { KubectlFlags } from '#io/kube/kubeconfig/choose-context.ts';
 
-const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
+export const repeated = (value: string, before: readonly string[] = []): readonly string[] => [...before, value];
 
 /** The options of kubectl that few people type. The help names them in one line. */
 const rarer = [

@@ -3,7 +3,7 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { openTerminal, type Terminal } from '../show/terminal.ts';
 import { version } from '../version.ts';
 import type { Call } from './call.ts';
-import { clusterOptions, inCommanderSpelling, kubectlFlagsIn, rarerOptionsHelp } from './cluster-options.ts';
+import { clusterOptions, inCommanderSpelling, kubectlFlagsIn, rarerOptionsHelp, repeated } from './cluster-options.ts';
 import { openCluster } from './cluster.ts';
 import { complete, completionScript } from './complete.ts';
 import { failureText } from './failure-text.ts';
@@ -79,7 +79,11 @@ export function programOf(terminal: Pick<Terminal, 'out' | 'err'>, act: Act): Co
     .addHelpText('after', `${rarerOptionsHelp}\n${examples}`);
   for (const subcommand of subcommands) {
     const command = program.command(subcommand.usage).description(subcommand.summary);
-    for (const [flags, description] of subcommand.options) command.option(flags, description);
+    for (const [flags, description] of subcommand.options) {
+      // Commander's own `...` would also take the words that follow the value.
+      if (flags.endsWith('...>')) command.option(flags.replace('...>', '>'), description, repeated);
+      else command.option(flags, description);
+    }
     command.action(() => act(subcommand, command.args, command.optsWithGlobals()));
   }
   program

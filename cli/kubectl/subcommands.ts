@@ -5,7 +5,7 @@ export interface Subcommand {
   /** The name and what stands behind it, as commander reads it. */
   readonly usage: string;
   readonly summary: string;
-  /** Flags as commander reads them, each with its description. */
+  /** Flags as commander reads them, each with its description. One whose value ends in `...` may be repeated. */
   readonly options: readonly (readonly [flags: string, description: string])[];
   /** What completion offers behind it. Default: nothing. */
   readonly names?: 'workflow' | 'queue' | 'pool';
@@ -181,4 +181,25 @@ const fleet: readonly Subcommand[] = [
   },
 ];
 
-export const subcommands: readonly Subcommand[] = [...runs, pull, ...steering, ...fleet];
+const init: Subcommand = {
+  usage: 'init [image]',
+  summary: 'run an image once, ask its Celery app, and print TaskQueues and WorkerPools for it',
+  options: [
+    ['--app <name>', 'the app, as after celery -A'],
+    ['--name <name>', 'the name of the pool; default: that of the app'],
+    ['--pool-per-queue', 'print one pool for each queue, instead of one for all'],
+    ['--connection <name>', 'the connection Secret; default: arpeggio'],
+    ['--env <name=value...>', 'a variable; may be repeated'],
+    ['--env-from <source...>', 'the variables of secret/NAME or configmap/NAME; may be repeated'],
+    ['--mount <source:folder...>', 'the files of secret/NAME, configmap/NAME or pvc/NAME; may be repeated'],
+    ['--image-pull-secret <name...>', 'a Secret with credentials for the registry; may be repeated'],
+    ['--serviceaccount <name>', 'the ServiceAccount of the pods'],
+    ['--run-as-user <number>', 'the user of the pods, never root; default: 1000'],
+    ['--python <command>', 'what starts Python, such as "poetry run python"; default: python, else python3'],
+    ['--no-entrypoint', "do not run the image's ENTRYPOINT"],
+    ['--timeout <duration>', 'how long the pod may take; default: 10m'],
+  ],
+  load: async () => (await import('./init/init.ts')).initApp,
+};
+
+export const subcommands: readonly Subcommand[] = [init, ...runs, pull, ...steering, ...fleet];

@@ -1,4 +1,3 @@
-import { defined } from '#core/base/defined.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { taskQueueSpecSchema } from '#core/resources/task-queue.ts';
 import type { AppQueue } from './app-queues.ts';
@@ -66,15 +65,19 @@ function routesOf({ name, routes }: RoutedAppQueue, leftOut: (sentence: string) 
 function argumentFieldsOf(queue: RoutedAppQueue, leftOut: (sentence: string) => void): Fields {
   const fields: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(queue.arguments)) {
-    const field = defined({
-      queueType: name === 'x-queue-type' ? value : undefined,
-      maxPriority: name === 'x-max-priority' ? numberOf(value) : undefined,
-    });
-    if (Object.keys(field).length > 0 && isAccepted(field)) Object.assign(fields, field);
+    const field = fieldOf(name, value, fields);
+    if (isAccepted({ ...fields, ...field })) Object.assign(fields, field);
     else
       leftOut(
         `the queue ${named(queue.name)} has the argument ${named(name)}: ${named(stringifyJson(value))}, which a TaskQueue cannot have; on RabbitMQ, let the app create the queue before you apply this`,
       );
   }
   return fields;
+}
+
+function fieldOf(name: string, value: unknown, { queueArguments = {} }: Fields): Fields {
+  if (name === 'x-queue-type') return { queueType: value };
+  if (name === 'x-max-priority') return { maxPriority: numberOf(value) ?? value };
+  const plain = typeof value === 'string' ? value : (numberOf(value) ?? value);
+  return { queueArguments: { ...(queueArguments as Fields), [name]: plain } };
 }

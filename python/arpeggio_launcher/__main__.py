@@ -9,6 +9,7 @@ import sys
 
 from .image_check import import_celery, refuse_release, require_python
 from .process_title import show_celery_command
+from .shared_with_operator import DESCRIBE_OPTION
 
 
 def main() -> None:
@@ -16,6 +17,10 @@ def main() -> None:
     signal.signal(signal.SIGTERM, lambda *_: os._exit(143))
     show_celery_command(sys.argv[1:])
     require_python()
+    if sys.argv[1:2] == [DESCRIBE_OPTION]:
+        from .app_description import print_description
+
+        print_description(sys.argv[2])
 
     from .hang_guard import HangGuard
     from .pod import Pod

@@ -5,6 +5,9 @@ OLDEST_CELERY = "5.2"
 NEWEST_CELERY = "5.7"
 UNFIT_EXIT_CODE = 78
 ROUTE_ATTRIBUTE = "arpeggio_route"
+DESCRIBE_OPTION = "--describe"
+DESCRIPTION_BEGUN = "arpeggio: importing the app"
+DESCRIPTION_MARK = "arpeggio: the app is "
 
 # Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.
 RABBITMQ_BOOKS_PREFIX = "arp:amqp:{vhost}:"

@@ -1,5 +1,6 @@
 import { keptMs, noteLimits, noteTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
 import { limits } from '#core/base/limits.ts';
+import { descriptionTerms } from '#core/celery/description-terms.ts';
 import * as largeValue from '#core/celery/large-value.ts';
 import { heldOnlyArgument } from '#core/celery/inspection.ts';
 import { celeryReleases, unfitExitCode } from '#core/celery/launcher-terms.ts';
@@ -29,6 +30,9 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     NEWEST_CELERY: celeryReleases.newest,
     UNFIT_EXIT_CODE: unfitExitCode,
     ROUTE_ATTRIBUTE: routeAttribute,
+    DESCRIBE_OPTION: descriptionTerms.option,
+    DESCRIPTION_BEGUN: descriptionTerms.begun,
+    DESCRIPTION_MARK: descriptionTerms.mark,
   },
   'Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.': {
     RABBITMQ_BOOKS_PREFIX: booksPrefix('', { vhost: '{vhost}' }),

@@ -1,6 +1,6 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { applyCeleryApp, applyCeleryWorkflows, runNativeCanvases } from '../../tools/demo/celery-app.ts';
 import { isAllAtZero, nothingSeen, observe } from '../../tools/demo/observation.ts';
@@ -10,6 +10,7 @@ import { runCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { killPodProcesses } from '../../tools/cluster/pod-process.ts';
 import { commandsIn } from '../support/page-commands.ts';
+import { buildPlugin } from '../support/plugin.ts';
 import { patiently, type EffectsLab } from './effects-lab.ts';
 import { openPlugin } from './plugin-visitor.ts';
 
@@ -123,15 +124,17 @@ export function testCeleryPage(lab: EffectsLab): void {
     const scratch = mkdtempSync(join(tmpdir(), 'arpeggio-page-'));
     // By itself, `kubectl wait` gives up after 30 s, which a busy machine may need to start a pod.
     const patience = 'if [ "$1" = wait ]; then set -- "$@" --timeout=5m; fi';
-    const kubectlFunction = `kubectl() { ${patience}; '${cluster.kubectl}' --kubeconfig '${cluster.kubeconfigPath}' "$@"; }`;
+    const kubectlFunction = `kubectl() { ${patience}; '${cluster.kubectl}' "$@"; }`;
+    const path = [await buildPlugin(), dirname(process.execPath), process.env['PATH']].join(delimiter);
     const said = await runCommand('bash', ['-euo', 'pipefail', '-c', `${kubectlFunction}\n${script}`], {
       cwd: scratch,
+      env: { KUBECONFIG: cluster.kubeconfigPath, PATH: path },
     });
     for (const shown of ['\n5\n', '\n640\n', '\n{"houses":36,"r2":0.993}']) {
       expect(page).toContain(shown);
       expect(said).toContain(shown);
     }
-    expect(readFileSync(join(scratch, 'queues.yaml'), 'utf8')).toContain('routes: [tasks.train]');
+    expect(readFileSync(join(scratch, 'pools.yaml'), 'utf8')).toContain('routes: [tasks.train]');
     rmSync(scratch, { recursive: true });
   });
 }

@@ -9,6 +9,7 @@ import { EffectsLab } from './effects-lab.ts';
 import { testExamples } from './examples.ts';
 import { testFairness } from './fairness.ts';
 import { testDeletedNamespace, testInterruptedWorkers, testKilledOperator, testLostNode } from './faults.ts';
+import { testInit } from './init.ts';
 import { testLargeValues } from './large-values.ts';
 import { testGpuPools, testPoolFields } from './pool-fields.ts';
 import { testKeptDeadLetters, testQueueContents } from './queue-contents.ts';
@@ -85,6 +86,7 @@ describe('on both nodes', () => {
   lane('large values', () => testLargeValues(labOf('on-volume'), labOf('in-bucket')));
   lane('dead letters', () => testKeptDeadLetters(tidyLabOf('letters')));
   lane('releases that cannot start', () => testBrokenReleases(labOf('releases')));
+  lane('from an image to pools', () => testInit(new EffectsLab(() => stage, 'django')));
   lane('the manual', () => testCeleryPage(celeryApp));
 });
 

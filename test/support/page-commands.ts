@@ -1,9 +1,11 @@
 /**
  * The shell commands in the code blocks of a page, in order. In a block that shows output, a command begins with `$ ` and
- * goes on after a `\` and up to the end of its here-document.
+ * goes on after a `\` and up to the end of its here-document. A block that names a language holds no commands.
  */
 export function commandsIn(page: string): readonly string[] {
-  const blocks = [...page.matchAll(/^```\n([\s\S]*?)^```$/gm)].map(([, text = '']) => text);
+  const blocks = [...page.matchAll(/^```(\w*)\n([\s\S]*?)^```$/gm)].flatMap(([, language, text = '']) =>
+    language === '' ? [text] : [],
+  );
   return blocks.flatMap((text) => (text.startsWith('$ ') ? promptedIn(text) : [text.trimEnd()]));
 }
 

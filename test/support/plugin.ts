@@ -2,6 +2,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
+import { embeddedPython } from '../../scripts/embedded-python.ts';
 import { esmBanner } from '../../scripts/esm-banner.ts';
 import type { ApiCluster } from '../../tools/cluster/api-level.ts';
 import { tryCommand, type CommandOutcome } from '../../tools/cluster/command.ts';
@@ -20,6 +21,7 @@ export async function buildPlugin(): Promise<string> {
   await build({
     ...{ absWorkingDir: REPOSITORY, entryPoints: ['cli/kubectl/main.ts'], outfile: join(lib, 'kubectl.mjs') },
     ...{ bundle: true, platform: 'node', target: 'node22.18', format: 'esm', logLevel: 'warning' },
+    define: embeddedPython,
     banner: { js: esmBanner },
   });
   symlinkSync(join(lib, 'kubectl-arpeggio.mjs'), join(bin, 'kubectl-arpeggio'));

@@ -1,0 +1,34 @@
+import { z } from 'zod';
+
+const optionalText = z.string().nullable().catch(null);
+
+/** What `python/arpeggio_launcher/app_description.py` prints. */
+export const appDescriptionSchema = z.object({
+  defaultQueue: z.string(),
+  queues: z.array(
+    z.object({
+      name: z.string(),
+      /** Those of RabbitMQ. */
+      arguments: z.record(z.string(), z.unknown()),
+      exchanges: z.array(z.string()),
+      isTransient: z.boolean(),
+    }),
+  ),
+  /** The `ToldRoute` of each task. */
+  tasks: z.record(z.string(), z.object({ queue: z.string().optional(), doubt: z.string().optional() })),
+  /** The schemes of the app's own URLs, such as `amqp` and `django-db`. Empty where it has none. */
+  broker: z.string(),
+  resultStore: z.string(),
+  keyPrefix: optionalText,
+  resultKeyPrefix: optionalText,
+  pool: z.string(),
+  concurrency: z.coerce.number().int().min(1).max(1_000).nullable().catch(null),
+  hasSchedule: z.boolean(),
+  gpuModules: z.array(z.string()),
+  /** Whether Python finds packages through the image's HOME. */
+  needsHome: z.boolean(),
+  /** The path of Python, if it runs in a virtualenv. */
+  virtualenvPython: optionalText,
+});
+
+export type AppDescription = z.output<typeof appDescriptionSchema>;

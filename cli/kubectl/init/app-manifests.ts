@@ -1,0 +1,122 @@
+import { taskQueuesOfApp } from '#core/from-celery/task-queues-of-app.ts';
+import { defaultConnectionName } from '#core/resources/task-queue.ts';
+import type { AppDescription } from './app-description.ts';
+import { commentText, objectText } from './commented-yaml.ts';
+import type { InitOptions } from './init-options.ts';
+import { poolPassages, type FoundApp } from './pool-passages.ts';
+
+/** A pool may serve no more queues. */
+const mostQueues = 64;
+
+type Options = InitOptions & { readonly namespace: string };
+type Queue = AppDescription['queues'][number];
+
+/** The TaskQueues and WorkerPools of an app as YAML, with a comment wherever a person must choose. */
+export function appManifests(found: FoundApp, options: Options): string {
+  const { app } = found;
+  const leftOut: string[] = [];
+  const routed = app.queues.map((queue) => ({ ...queue, routes: routesOf(queue, app) }));
+  const queues = taskQueuesOfApp(routed, { ...app, leftOut: (sentence) => leftOut.push(`CHOOSE: ${sentence}.`) }).map(
+    ({ name, spec }) => {
+      const queue = app.queues.find((each) => each.name === (spec['queueName'] ?? name));
+      return { name, spec, queue, isServed: queue === undefined || !keepsDeadLetters(queue, app) };
+    },
+  );
+  const connection = options.connection === defaultConnectionName ? undefined : options.connection;
+  const served = queues.filter(({ isServed }) => isServed).map(({ name }) => name);
+  const objects = [
+    ...queues.map(({ name, spec, ...about }) =>
+      objectText('TaskQueue', name, [{ comments: queueComments(about), fields: { connection, ...spec } }]),
+    ),
+    ...poolsFor(served, options).map(({ name, names }) =>
+      objectText('WorkerPool', name, poolPassages(names, found, options)),
+    ),
+  ];
+  return commentText([...headComments(app, options), ...leftOut]) + objects.join('---\n');
+}
+
+/** Tasks of Workflows in YAML go by these routes. The default queue needs none. */
+function routesOf({ name }: Queue, { tasks, defaultQueue }: AppDescription): readonly string[] {
+  return name === defaultQueue ? [] : Object.keys(tasks).filter((task) => tasks[task]?.queue === name);
+}
+
+/** A worker for such a queue would run the tasks that have expired or were rejected. */
+function keepsDeadLetters({ name, exchanges }: Queue, { queues, tasks, defaultQueue }: AppDescription): boolean {
+  if (name === defaultQueue || Object.values(tasks).some(({ queue }) => queue === name)) return false;
+  return queues.some(
+    ({ name: source, arguments: { 'x-dead-letter-exchange': exchange, 'x-dead-letter-routing-key': key } }) => {
+      if (source === name || typeof exchange !== 'string') return false;
+      return (
+        key === name || (key === undefined && exchanges.includes(exchange)) || isOnlyQueueOf(exchange, name, queues)
+      );
+    },
+  );
+}
+
+function isOnlyQueueOf(exchange: string, name: string, queues: readonly Queue[]): boolean {
+  const bound = queues.filter(({ exchanges }) => exchanges.includes(exchange));
+  return bound.length === 1 && bound[0]?.name === name;
+}
+
+function queueComments({
+  queue,
+  isServed,
+}: {
+  readonly queue: Queue | undefined;
+  readonly isServed: boolean;
+}): string[] {
+  const dead =
+    'CHOOSE: this queue gets the dead letters of another one, so no pool serves it. To run them, add it to a pool.';
+  const transient =
+    'CHOOSE: the app declares this queue as transient, and the operator creates a durable one. On RabbitMQ, make it durable in the app.';
+  return [...(isServed ? [] : [dead]), ...(queue?.isTransient === true ? [transient] : [])];
+}
+
+function poolsFor(queues: readonly string[], { name, hasPoolPerQueue }: Options) {
+  const size = hasPoolPerQueue ? 1 : mostQueues;
+  const taken = new Set<string>();
+  return Array.from({ length: Math.ceil(queues.length / size) }, (_, at) => {
+    const names = queues.slice(at * size, (at + 1) * size);
+    const stem = hasPoolPerQueue
+      ? `${name}-${names.join().replaceAll('.', '-')}`.slice(0, 48).replace(/-+$/, '')
+      : name;
+    const free = taken.has(stem) ? `${stem}-${at + 1}` : stem;
+    taken.add(free);
+    return { name: free, names };
+  });
+}
+
+function headComments(app: AppDescription, options: Options): readonly string[] {
+  const doubts = Map.groupBy(Object.entries(app.tasks), ([, { doubt }]) => doubt);
+  return [
+    `The Celery app ${options.app} of ${options.pod.image}. Tasks: ${Object.keys(app.tasks).length}. Queues: ${app.queues.length}.`,
+    'Queues that only calls name, as in apply_async(queue=…), cannot be found. Add a TaskQueue for each.',
+    ...connectionComments(app, options),
+    ...[...doubts].flatMap(([doubt, tasks]) => {
+      const names = `${tasks
+        .slice(0, 5)
+        .map(([name]) => name)
+        .join(', ')}${tasks.length > 5 ? ` and ${tasks.length - 5} more` : ''}`;
+      return doubt === undefined ? [] : [`CHOOSE: ${names} may go to further queues, because ${doubt}.`];
+    }),
+    ...(app.hasSchedule
+      ? [
+          `CHOOSE: the app has a schedule. Pools do not send it: run celery -A ${options.app} beat in a Deployment of one pod.`,
+        ]
+      : []),
+  ];
+}
+
+function connectionComments(app: AppDescription, { connection, namespace }: Options): readonly string[] {
+  const isKnown = ['', 'redis', 'rediss', 'sentinel', 'amqp', 'amqps', 'pyamqp'].includes(app.broker);
+  const prefixes = (['keyPrefix', 'resultKeyPrefix'] as const).filter((key) => (app[key] ?? '') !== '');
+  return [
+    `The queues need the Secret ${connection} in namespace ${namespace}, of type arpeggio.dev/connection. Its key broker is the URL to which the app's clients send, and its key results is the URL of a Redis: the app's own, if it keeps results in one.`,
+    ...prefixes.map(
+      (key) => `CHOOSE: the app has a global_keyprefix, so that Secret needs the key ${key}: ${app[key]}`,
+    ),
+    ...(isKnown
+      ? []
+      : [`CHOOSE: the app's broker is ${app.broker}, and pools need Redis or RabbitMQ. Point its clients there.`]),
+  ];
+}

@@ -1,0 +1,64 @@
+import { defined } from '#core/base/defined.ts';
+import { descriptionTerms } from '#core/celery/description-terms.ts';
+import type { KubeObject } from '#io/kube/object.ts';
+import { restrictedContainer } from '#operator/desired/pod-runtime.ts';
+import { launcher, withoutWhiteSpace } from '#operator/desired/runtimes/launcher.ts';
+import type { InitOptions } from './init-options.ts';
+
+/** One way to start Python in the image. */
+export interface Start {
+  readonly python: readonly string[];
+  /** Whether the image's ENTRYPOINT gets the command as its arguments. */
+  readonly usesEntrypoint: boolean;
+  /** On OpenShift the namespace assigns user and groups, and refuses any others. */
+  readonly namespaceChoosesUser: boolean;
+}
+
+export const askingContainer = 'ask';
+
+/** The pod in which the launcher describes the app. It has the user, the variables and the restrictions of a pool's pods. */
+export function buildAskingPod(options: InitOptions, start: Start, metadata: KubeObject['metadata']): KubeObject {
+  const { image, envFrom, volumes = [], imagePullSecrets, serviceAccountName, runAsUser } = options.pod;
+  const words = [...start.python, '-c', ...withoutWhiteSpace(launcher.words), descriptionTerms.option, options.app];
+  const user = start.namespaceChoosesUser ? {} : { runAsUser: 1_000, runAsGroup: 0, fsGroup: 65_532 };
+  const container = {
+    name: askingContainer,
+    image,
+    [start.usesEntrypoint ? 'args' : 'command']: words,
+    env: variablesOf(options),
+    ...defined({ envFrom }),
+    volumeMounts: volumes.map(({ name, mountPath }) => ({ name, mountPath })),
+    securityContext: restrictedContainer,
+  };
+  const spec = {
+    restartPolicy: 'Never',
+    // The pod ends by itself if the plugin is killed before it can delete it.
+    activeDeadlineSeconds: Math.ceil(options.timeoutMs / 1_000) + 60,
+    terminationGracePeriodSeconds: 1,
+    automountServiceAccountToken: serviceAccountName !== undefined,
+    enableServiceLinks: false,
+    securityContext: {
+      ...user,
+      ...defined({ runAsUser }),
+      runAsNonRoot: true,
+      seccompProfile: { type: 'RuntimeDefault' },
+    },
+    ...defined({ imagePullSecrets, serviceAccountName }),
+    containers: [container],
+    volumes: volumes.map(({ mountPath: _, ...volume }) => volume),
+  };
+  const labels = { 'app.kubernetes.io/name': 'arpeggio-init' };
+  return { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, labels }, spec } as KubeObject;
+}
+
+/**
+ * Settings may read the broker's address, which a pool gets from its connection. The connection may not exist yet. Its
+ * results are left out, because they would hide the app's own store.
+ */
+function variablesOf({ connection, pod: { env = [] } }: InitOptions): readonly object[] {
+  const ofPool = [
+    { name: 'CELERY_BROKER_URL', valueFrom: { secretKeyRef: { name: connection, key: 'broker', optional: true } } },
+    ...['USER', 'LOGNAME'].map((name) => ({ name, value: 'celery' })),
+  ];
+  return [...ofPool.filter(({ name }) => !env.some((given) => given.name === name)), ...env];
+}

@@ -1,0 +1,81 @@
+import { descriptionTerms } from '#core/celery/description-terms.ts';
+import { unfitExitCode } from '#core/celery/launcher-terms.ts';
+import { appDescriptionSchema, type AppDescription } from './app-description.ts';
+
+interface Said {
+  readonly reason?: string;
+  readonly message?: string;
+}
+
+export interface ContainerState {
+  readonly waiting?: Said;
+  readonly running?: object;
+  readonly terminated?: Said & { readonly exitCode?: number };
+}
+
+/** How one start of the image ended. */
+export type Ending =
+  | { readonly is: 'Described'; readonly app: AppDescription }
+  /** Our Python never ran, so another way to start it may work. */
+  | { readonly is: 'NotBegun'; readonly says: string }
+  | { readonly is: 'Failed'; readonly says: string };
+
+const pullFailures: ReadonlySet<string> = new Set([
+  'ErrImagePull',
+  'ImagePullBackOff',
+  'ErrImageNeverPull',
+  'InvalidImageName',
+]);
+
+export function hasBegun(log: readonly string[]): boolean {
+  return log.includes(descriptionTerms.begun);
+}
+
+/** Judges the pod's container and its log. Undefined while it may still give an answer. */
+export function judgeEnding({ waiting, terminated }: ContainerState, log: readonly string[]): Ending | undefined {
+  const told = log.findLast((line) => line.startsWith(descriptionTerms.mark));
+  const app = told === undefined ? undefined : descriptionIn(told.slice(descriptionTerms.mark.length));
+  if (app !== undefined) return { is: 'Described', app };
+  if (waiting !== undefined) return judgeWaiting(waiting);
+  return terminated === undefined ? undefined : judgeTerminated(terminated, log);
+}
+
+/** Undefined for a line that has not arrived whole. */
+function descriptionIn(text: string): AppDescription | undefined {
+  try {
+    return appDescriptionSchema.parse(JSON.parse(text));
+  } catch {
+    return undefined;
+  }
+}
+
+function judgeWaiting({ reason = '', message = reason }: Said): Ending | undefined {
+  if (pullFailures.has(reason)) {
+    const wayOut = 'check its name and tag, and give --image-pull-secret for a private registry';
+    return { is: 'Failed', says: `the cluster cannot pull the image (${message}); ${wayOut}` };
+  }
+  if (reason === 'CreateContainerConfigError')
+    return { is: 'Failed', says: `the pod cannot start: ${message}; check --env-from, and the namespace of -n` };
+  const isUnstartable = reason === 'CreateContainerError' || reason === 'RunContainerError';
+  return isUnstartable ? { is: 'NotBegun', says: message } : undefined;
+}
+
+function judgeTerminated(
+  { exitCode, reason = '', message = '' }: NonNullable<ContainerState['terminated']>,
+  log: readonly string[],
+): Ending {
+  const [, why, sentence] = /^(\w+): (.*)/.exec(message) ?? [];
+  if (exitCode === unfitExitCode && sentence !== undefined) return { is: 'Failed', says: inOptions(why, sentence) };
+  const end = `exit code ${String(exitCode)}${reason === 'OOMKilled' ? ', out of memory' : ''}`;
+  if (hasBegun(log)) return { is: 'Failed', says: `Python ended before it had described the app (${end})` };
+  return { is: 'NotBegun', says: message.trim() === '' ? `it ended with ${end}` : message.trim() };
+}
+
+/** The launcher names the fields of a pool. */
+function inOptions(reason: string | undefined, sentence: string): string {
+  const says = sentence.replace('spec.celery.app', '--app').replace('spec.celery.command', '--python');
+  if (/PermissionError/.test(says) || reason === 'CeleryMissing')
+    return `${says}. Pools never run as root: if the files are for one user only, give --run-as-user`;
+  const mayLackSettings = reason === 'AppNotImportable' && !says.includes('--app');
+  return mayLackSettings ? `${says}. If its settings need variables or files, give --env, --env-from or --mount` : says;
+}

@@ -1,0 +1,103 @@
+import { defined } from '#core/base/defined.ts';
+import { celeryVariables } from '#core/resources/celery-worker.ts';
+import type { AppDescription } from './app-description.ts';
+import type { Passage } from './commented-yaml.ts';
+import type { InitOptions } from './init-options.ts';
+
+/** An app, and how its image was started. */
+export interface FoundApp {
+  readonly app: AppDescription;
+  readonly python: readonly string[];
+  readonly usesEntrypoint: boolean;
+  /** Why Python did not start through the image's ENTRYPOINT. */
+  readonly entrypointFailure?: string | undefined;
+}
+
+/** The modules of Celery's pools, and their names. */
+const pools: Readonly<Record<string, string>> = {
+  threads: 'threads',
+  thread: 'threads',
+  gevent: 'gevent',
+  eventlet: 'eventlet',
+  solo: 'solo',
+};
+const usualConcurrency = 2;
+const usualMaxReplicas = 4;
+
+/** The spec of a pool for these TaskQueues. */
+export function poolPassages(queues: readonly string[], found: FoundApp, options: InitOptions): readonly Passage[] {
+  const { app } = found;
+  const { image, env: _, ...pod } = options.pod;
+  const pool = Object.hasOwn(pools, app.pool) ? pools[app.pool] : undefined;
+  const command = commandOf(found);
+  const kept = keptOf(found);
+  const apart = 'CHOOSE: queues that need other nodes or another size belong in pools of their own: --pool-per-queue.';
+  return [
+    { comments: queues.length > 1 ? [apart] : [], fields: { queues, runtime: 'Celery', image } },
+    {
+      comments: [...kept.map((each) => whyKept[each]), ...entrypointComments(found)],
+      fields: {
+        celery: { app: options.app, ...defined({ pool, command, keep: kept.length === 0 ? undefined : kept }) },
+      },
+    },
+    { fields: pod },
+    variablesPassage(options, kept.includes('ResultBackend')),
+    {
+      comments: [
+        'CHOOSE: how many tasks one pod runs at once, and how many pods there may be. Without work there is none.',
+      ],
+      fields: {
+        concurrency: pool === 'solo' ? 1 : (app.concurrency ?? usualConcurrency),
+        autoscaling: { maxReplicas: usualMaxReplicas },
+      },
+    },
+    { comments: ['CHOOSE: what one pod needs, such as', 'resources: { requests: { cpu: 500m, memory: 512Mi } }'] },
+    {
+      comments:
+        app.gpuModules.length === 0
+          ? []
+          : [
+              `CHOOSE: the app imports ${app.gpuModules.join(' and ')}. If these tasks need a GPU, add`,
+              'accelerator: { count: 1 }',
+            ],
+    },
+  ];
+}
+
+/** The startup probe runs without the ENTRYPOINT, so it would not find a virtualenv that the ENTRYPOINT activates. */
+function commandOf({ app, python, usesEntrypoint }: FoundApp): readonly string[] | undefined {
+  if (usesEntrypoint && python.length === 1 && app.virtualenvPython !== null) return [app.virtualenvPython];
+  return python.join() === 'python' ? undefined : python;
+}
+
+const whyKept = {
+  ResultBackend: "ResultBackend: results stay in the app's own store, where its clients look for them.",
+  Entrypoint: "Entrypoint: the image's ENTRYPOINT, if it has one, runs before each worker.",
+  Home: "Home: Python finds its packages through the image's HOME.",
+} as const;
+
+function keptOf({ app, usesEntrypoint }: FoundApp): readonly (keyof typeof whyKept)[] {
+  const hasOwnStore = !['', 'disabled', 'redis', 'rediss', 'sentinel'].includes(app.resultStore);
+  const needed = { ResultBackend: hasOwnStore, Entrypoint: usesEntrypoint, Home: app.needsHome };
+  return (['ResultBackend', 'Entrypoint', 'Home'] as const).filter((each) => needed[each]);
+}
+
+function entrypointComments({ entrypointFailure }: FoundApp): readonly string[] {
+  if (entrypointFailure === undefined) return [];
+  return [
+    `CHOOSE: the image's ENTRYPOINT did not hand over to Python (${entrypointFailure}), so the pool skips it. If the workers need it, give it what it lacks or end it with exec "$@", and run init again.`,
+  ];
+}
+
+/** A pool refuses the variables that it sets itself. */
+function variablesPassage({ pod: { env = [] } }: InitOptions, keepsResults: boolean): Passage {
+  const ofPool = [...celeryVariables, 'REMAP_SIGTERM'].filter(
+    (name) => !keepsResults || name !== 'CELERY_RESULT_BACKEND',
+  );
+  const dropped = env.map(({ name }) => name).filter((name) => ofPool.includes(name));
+  const kept = env.filter(({ name }) => !dropped.includes(name));
+  return {
+    comments: dropped.length === 0 ? [] : [`The pool sets ${dropped.join(', ')} itself.`],
+    fields: { env: kept.length === 0 ? undefined : kept },
+  };
+}

@@ -1,0 +1,96 @@
+import { randomBytes } from 'node:crypto';
+import { setTimeout as wait } from 'node:timers/promises';
+import { durationText } from '#core/base/duration-text.ts';
+import { isKubeError } from '#io/kube/kube-error.ts';
+import type { KubeObject, ObjectName } from '#io/kube/object.ts';
+import { objectPath, resources } from '#io/kube/resource.ts';
+import { createObject, deleteObject, readObject } from '#io/kube/verbs.ts';
+import { Unusable } from '../../exit-code.ts';
+import type { Call } from '../call.ts';
+import { askingContainer, buildAskingPod, type Start } from './asking-pod.ts';
+import type { InitOptions } from './init-options.ts';
+import { hasBegun, judgeEnding, type ContainerState, type Ending } from './pod-ending.ts';
+
+const lookEveryMs = 500;
+/** An ENTRYPOINT that ignores its arguments never hands over. One that migrates a database may need this long. */
+const handOverWithinMs = 120_000;
+
+interface Pod extends KubeObject {
+  readonly status?: {
+    readonly phase?: string;
+    readonly message?: string;
+    readonly conditions?: readonly { readonly status: string; readonly message?: string }[];
+    readonly containerStatuses?: readonly { readonly name: string; readonly state?: ContainerState }[];
+  };
+}
+
+export type Outcome = Ending & { readonly log: readonly string[] };
+
+/** Runs the image in one pod, and deletes that pod whatever happens. Throws `KubeError`. */
+export async function runAskingPod(call: Call, options: InitOptions, start: Start): Promise<Outcome> {
+  const { client, namespace } = call.cluster;
+  const name = { namespace, name: `arpeggio-init-${randomBytes(4).toString('hex')}` };
+  const remove = (): Promise<unknown> =>
+    deleteObject(client, resources.pods, name).catch(() => {
+      call.terminal.err(`warning: a pod may be left: kubectl delete pod -n ${namespace} ${name.name}\n`);
+    });
+  try {
+    await createObject(client, resources.pods, buildAskingPod(options, start, name));
+  } catch (error) {
+    // The pod may exist although the answer was lost.
+    if (isKubeError(error, 'TimedOut') || isKubeError(error, 'Unreachable')) await remove();
+    if (isKubeError(error, 'NotFound'))
+      throw new Unusable(`there is no namespace ${namespace}; create it, or name another with -n`);
+    throw error;
+  }
+  return untilEnded(call, name, options).finally(remove);
+}
+
+async function untilEnded(call: Call, name: ObjectName, { timeoutMs }: InitOptions): Promise<Outcome> {
+  const untilMs = Date.now() + timeoutMs;
+  let handOverAtMs = Infinity;
+  for (;;) {
+    const pod = await readObject<Pod>(call.cluster.client, resources.pods, name);
+    const state = stateOf(pod);
+    const log = (state.running ?? state.terminated) === undefined ? [] : await logOf(call, name);
+    const ending = judgeEnding(state, log) ?? lossOf(pod);
+    if (ending !== undefined) return { ...ending, log };
+    if (state.running !== undefined) handOverAtMs = Math.min(handOverAtMs, untilMs, Date.now() + handOverWithinMs);
+    if (Date.now() >= handOverAtMs && !hasBegun(log)) return { is: 'NotBegun', says: 'it did not start Python', log };
+    if (Date.now() >= untilMs) {
+      const says = `no answer within ${durationText(timeoutMs)}: ${delayOf(pod)}; --timeout gives it more time`;
+      return { is: 'Failed', says, log };
+    }
+    await wait(lookEveryMs, undefined, { signal: call.signal });
+  }
+}
+
+function stateOf(pod: Pod | undefined): ContainerState {
+  return pod?.status?.containerStatuses?.find(({ name }) => name === askingContainer)?.state ?? {};
+}
+
+function lossOf(pod: Pod | undefined): Ending | undefined {
+  if (pod === undefined) return { is: 'Failed', says: 'somebody deleted the pod; try again' };
+  const { phase, message = 'no reason is given' } = pod.status ?? {};
+  return phase === 'Failed' ? { is: 'Failed', says: `the pod failed: ${message}` } : undefined;
+}
+
+function delayOf(pod: Pod | undefined): string {
+  if (stateOf(pod).running !== undefined) return 'the app is still being imported, and may wait for a server';
+  const [first] = pod?.status?.conditions?.filter(({ status, message }) => status === 'False' && message) ?? [];
+  const hint =
+    stateOf(pod).waiting === undefined ? first?.message : 'its image is being pulled, or a volume is missing';
+  return `the pod has not started (${hint ?? 'no node has taken it'})`;
+}
+
+async function logOf({ cluster, signal }: Call, name: ObjectName): Promise<readonly string[]> {
+  const path = objectPath(resources.pods, name, 'log');
+  const query = { container: askingContainer };
+  try {
+    return (await cluster.client.call({ method: 'GET', path, query, accept: '*/*', signal })).split('\n');
+  } catch (error) {
+    // A container that could not be started has no log.
+    if (isKubeError(error, 'NotFound') || isKubeError(error, 'Invalid')) return [];
+    throw error;
+  }
+}

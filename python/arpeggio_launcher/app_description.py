@@ -1,0 +1,100 @@
+"""What `kubectl arpeggio init` learns about an application. It imports the app as a worker does, and starts none."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+import traceback
+from importlib.util import find_spec
+from typing import TYPE_CHECKING, Any, NoReturn
+
+from .image_check import import_celery
+from .pod_status import refuse
+from .shared_with_operator import DESCRIPTION_BEGUN, DESCRIPTION_MARK
+
+if TYPE_CHECKING:
+    from celery import Celery
+    from kombu import Queue
+
+GPU_MODULES = ('torch', 'tensorflow', 'jax', 'cupy')
+
+
+def print_description(name: str) -> NoReturn:
+    # The application may redirect its output.
+    out = os.fdopen(os.dup(1), 'w')
+    print('\n' + DESCRIPTION_BEGUN, file=out, flush=True)
+    needs_home = _needs_home()
+    if not needs_home:
+        os.environ['HOME'] = '/tmp'  # as in a pool
+    import_celery('prefork')
+    description = {**describe(_load(name)), 'needsHome': needs_home}
+    sys.stdout.flush()
+    print('\n' + DESCRIPTION_MARK + json.dumps(description, default=str), file=out, flush=True)
+    os._exit(0)  # Threads of the application would keep the pod alive.
+
+
+def describe(app: Celery) -> dict[str, Any]:
+    """The fields of `AppDescription` in `cli/kubectl/init/app-description.ts`. None of them holds a password."""
+    from .app_routes import AppRoutes
+
+    routes, conf = AppRoutes(app), app.conf
+    names = sorted(routes.queue_names() | {routes.default_queue})
+    pool = getattr(conf.worker_pool, '__module__', conf.worker_pool)
+    return {
+        'defaultQueue': routes.default_queue,
+        'queues': [_queue_fields(name, routes.queue_named(name)) for name in names],
+        'tasks': routes.tasks,
+        # `first` passes by the variable with which the connection overrides the app's own address.
+        'broker': _scheme_of(conf.first('broker_url', 'BROKER_URL')),
+        'resultStore': _scheme_of(conf.result_backend),
+        'keyPrefix': (conf.broker_transport_options or {}).get('global_keyprefix'),
+        'resultKeyPrefix': (conf.result_backend_transport_options or {}).get('global_keyprefix'),
+        'pool': str(pool).rsplit('.', 1)[-1],
+        'concurrency': conf.worker_concurrency,
+        'hasSchedule': bool(conf.beat_schedule) or 'django_celery_beat' in sys.modules,
+        'virtualenvPython': sys.executable if sys.prefix != sys.base_prefix else None,
+        'gpuModules': [name for name in GPU_MODULES if name in sys.modules],
+    }
+
+
+def _load(name: str) -> Celery:
+    from celery.app.utils import find_app
+
+    from .app_import import explain
+
+    try:
+        app = find_app(name)
+        app.loader.import_default_modules()
+        app.finalize()
+    except (Exception, SystemExit) as error:
+        traceback.print_exc()
+        refuse('AppNotImportable', explain(name, error))
+    return app
+
+
+def _queue_fields(name: str, queue: Queue | None) -> dict[str, Any]:
+    from kombu.transport.base import to_rabbitmq_queue_arguments
+
+    if queue is None:
+        return {'name': name, 'arguments': {}, 'exchanges': [], 'isTransient': False}
+    keys = ('expires', 'message_ttl', 'max_length', 'max_length_bytes', 'max_priority')
+    options = {key: getattr(queue, key) for key in keys}
+    return {
+        'name': name,
+        'arguments': to_rabbitmq_queue_arguments(queue.queue_arguments or {}, **options),
+        'exchanges': [each.exchange.name for each in queue.bindings or [queue] if each.exchange is not None],
+        'isTransient': bool(not queue.durable or queue.auto_delete or queue.exclusive),
+    }
+
+
+def _scheme_of(url: object) -> str:
+    first = url[0] if isinstance(url, (list, tuple)) and url else url
+    return str(first or '').split(':')[0]
+
+
+def _needs_home() -> bool:
+    """Whether Python finds packages through the image's HOME, as with `pip --user` and Poetry."""
+    home, celery = os.environ.get('HOME', '').rstrip('/'), find_spec('celery')
+    places = [sys.prefix, celery.origin or '' if celery else '', *sys.path]
+    return bool(home) and any(place.startswith(home + '/.') for place in places)

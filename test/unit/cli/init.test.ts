@@ -1,0 +1,121 @@
+import { describe, expect, test } from 'vitest';
+import { checkManifests } from '#cli/check/check-manifests.ts';
+import type { AppDescription } from '#cli/kubectl/init/app-description.ts';
+import { appManifests } from '#cli/kubectl/init/app-manifests.ts';
+import { readInitOptions } from '#cli/kubectl/init/init-options.ts';
+import { fieldsOf } from '#cli/manifest/manifest.ts';
+import { parseManifests } from '#cli/manifest/parse-manifests.ts';
+
+const queue = (name: string, more: object = {}) => ({
+  name,
+  arguments: {},
+  exchanges: [],
+  isTransient: false,
+  ...more,
+});
+const shop: AppDescription = {
+  defaultQueue: 'site',
+  queues: [queue('mail'), queue('site')],
+  tasks: { receipt: { queue: 'mail' }, render: { queue: 'site' } },
+  broker: 'redis',
+  resultStore: 'redis',
+  keyPrefix: null,
+  resultKeyPrefix: null,
+  pool: 'prefork',
+  concurrency: null,
+  hasSchedule: false,
+  gpuModules: [],
+  needsHome: false,
+  virtualenvPython: null,
+};
+
+const optionsOf = (options: object) => readInitOptions({ words: ['shop:1'], options: { app: 'shop', ...options } });
+
+/** The text, which `arpeggio check` finds sound, and the spec of each object by its name. */
+function printed(app: Partial<AppDescription>, options: object = {}) {
+  const found = { app: { ...shop, ...app }, python: ['python'], usesEntrypoint: true };
+  const text = appManifests(found, { ...optionsOf(options), namespace: 'shop' });
+  const { manifests, findings } = parseManifests({ name: 'shop.yaml', text });
+  expect([...findings, ...checkManifests(manifests).findings]).toEqual([]);
+  const specs = manifests.map(({ value }) => [fieldsOf(fieldsOf(value)['metadata'])['name'], fieldsOf(value)['spec']]);
+  return { text, specs: Object.fromEntries(specs) as Record<string, unknown> };
+}
+
+describe('what init prints', () => {
+  test('has a TaskQueue for each queue, and a pool with the options of the command', () => {
+    const options = {
+      connection: 'own',
+      env: ['A=1', 'CELERY_BROKER_URL=x', 'A=b=c'],
+      envFrom: ['secret/shop'],
+      mount: ['configmap/files:/etc/shop'],
+    };
+    expect(printed({ resultStore: 'django-db', needsHome: true, pool: 'gevent' }, options).specs).toEqual({
+      mail: { connection: 'own', routes: ['receipt'] },
+      default: { connection: 'own', queueName: 'site' },
+      shop: {
+        queues: ['mail', 'default'],
+        runtime: 'Celery',
+        image: 'shop:1',
+        celery: { app: 'shop', pool: 'gevent', keep: ['ResultBackend', 'Entrypoint', 'Home'] },
+        env: [{ name: 'A', value: 'b=c' }],
+        envFrom: [{ secretRef: { name: 'shop' } }],
+        volumes: [{ name: 'configmap-1', mountPath: '/etc/shop', configMap: { name: 'files' } }],
+        concurrency: 2,
+        autoscaling: { maxReplicas: 4 },
+      },
+    });
+  });
+
+  test('names the Python of a virtualenv, and keeps the variable that names the own result store', () => {
+    const app = { virtualenvPython: '/venv/bin/python', resultStore: 'rpc' };
+    expect(printed(app, { env: ['CELERY_RESULT_BACKEND=rpc://'] }).specs['shop']).toMatchObject({
+      celery: { command: ['/venv/bin/python'] },
+      env: [{ name: 'CELERY_RESULT_BACKEND', value: 'rpc://' }],
+    });
+  });
+
+  test('serves every queue, however many there are', () => {
+    const queues = [queue('site'), ...Array.from({ length: 64 }, (_, at) => queue(`q_${at}`))];
+    expect(printed({ queues }).specs['shop-2']).toMatchObject({ queues: ['q-63'] });
+    expect(printed({}, { poolPerQueue: true }).specs['shop-mail']).toMatchObject({ queues: ['mail'] });
+  });
+
+  test('keeps the arguments of a queue, and gives its dead letters no worker', () => {
+    const mail = queue('mail', { arguments: { 'x-max-priority': 5, 'x-dead-letter-exchange': 'failed' } });
+    const { specs } = printed({ queues: [mail, queue('morgue', { exchanges: ['failed'] }), queue('site')] });
+    expect(specs).toMatchObject({
+      mail: { maxPriority: 5 },
+      morgue: {},
+      shop: { queues: ['mail', 'default'] },
+    });
+  });
+
+  test.each<{ app: Partial<AppDescription>; says: string }>([
+    {
+      app: { tasks: { a: { doubt: 'it raises\nkind: Pod' } } },
+      says: 'a may go to further queues, because it raises kind',
+    },
+    { app: { queues: [queue('site'), queue('a,b')] }, says: 'the queue a,b has a name that no TaskQueue can have' },
+    { app: { hasSchedule: true }, says: 'the app has a schedule' },
+    { app: { gpuModules: ['torch'] }, says: 'the app imports torch' },
+    { app: { broker: 'sqs' }, says: "the app's broker is sqs" },
+    {
+      app: { keyPrefix: 'shop:' },
+      says: 'the app has a global_keyprefix, so that Secret needs the key keyPrefix: shop:',
+    },
+  ])('leaves a choice in a comment: $says', ({ app, says }) => {
+    expect(printed(app).text).toContain(`# CHOOSE: ${says}`);
+  });
+});
+
+test.each([
+  { options: { app: undefined }, says: 'give one image and its app' },
+  { options: { app: 'shop/celery.py' }, says: '--app shop/celery.py is no Celery app' },
+  { options: { env: ['DEBUG'] }, says: '--env DEBUG has no value' },
+  { options: { envFrom: ['.env'] }, says: '--env-from .env is neither secret/NAME nor configmap/NAME' },
+  { options: { mount: ['secret/keys'] }, says: '--mount secret/keys is not KIND/NAME:/FOLDER' },
+  { options: { runAsUser: '0' }, says: 'spec.runAsUser is refused' },
+  { options: { timeout: 'soon' }, says: '--timeout soon is no duration' },
+])('init refuses before it starts a pod: $says', ({ options, says }) => {
+  expect(() => optionsOf(options)).toThrow(says);
+});
