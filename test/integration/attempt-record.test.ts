@@ -136,6 +136,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       for (const step of [{ task: 'fail', args: ['a secret'] }, { task: 'reject' }])
         expect((await workflows.run({ chain: [step] })).state).toBe('Failed');
       await expect.poll(() => stateOf(retrying)).toBe('Retrying');
+      await expect.poll(() => workflows.redis.keys('*arp:eta:names')).toHaveLength(1);
       const last = async (task: string): Promise<unknown> => (await notesOf(task)).at(-1);
       const where = { queue: 'celery', worker: 'celery@pod-a', retries: 0 };
       await expect
@@ -149,6 +150,19 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       const foreign = (await notesOf('wait')).filter(({ id }) => decodeTaskId(id) === undefined);
       expect(foreign.filter(({ attempt }) => attempt === 'Returned')).toHaveLength(3);
       expect(JSON.stringify(await recordIn(workflows.redis))).not.toMatch(/a secret|xxx/);
+    });
+
+    test('a cancel takes the retry of a step out of the schedule', async ({ expect }) => {
+      const scheduled = async (): Promise<number> => {
+        const [names] = await workflows.redis.keys('*arp:eta:names');
+        return names === undefined ? 0 : workflows.redis.zcard(names);
+      };
+      const before = await scheduled();
+      const run = await workflows.start({ chain: [{ task: 'retry' }] });
+      await expect.poll(scheduled).toBe(before + 1);
+      run.configure({ cancel: true });
+      expect(await run.ended).toMatchObject({ state: 'Cancelled', summary: { notStopped: [] } });
+      await expect.poll(scheduled).toBe(before);
     });
 
     test('a cancel ends the tasks of a replacement', async ({ expect }) => {
