@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-import time
+import threading
 from typing import Any, Iterator, Mapping
 
 from celery import Celery, Task
@@ -13,7 +13,7 @@ from kombu.common import Broadcast
 
 from .shared_with_operator import ROUTE_ATTRIBUTE
 
-# A router may ask a server for each task. The worker does not start before it has answered.
+# A router may ask a server for each task. The worker waits so long for all answers before it starts.
 MOST_SECONDS = 10
 
 
@@ -26,12 +26,22 @@ class AppRoutes:
         self._listed = list(self.queues) if app.conf.task_queues else []
         self.default_queue: str = app.conf.task_default_queue
         # By the name of the task: the fields of `ToldRoute` in `core/from-celery/declared-options.ts`.
-        self.tasks: dict[str, dict[str, Any]] = {}
-        deadline = time.monotonic() + MOST_SECONDS
-        for name, task in sorted(app.tasks.items()):
-            if not name.startswith('celery.'):
-                is_late = time.monotonic() > deadline
-                self.tasks[name] = {'doubt': 'the router is too slow to be asked'} if is_late else self._route(task)
+        self.tasks: dict[str, dict[str, Any]]
+        tasks = {name: task for name, task in sorted(app.tasks.items()) if not name.startswith('celery.')}
+        answers: dict[str, dict[str, Any]] = {}
+        is_late = threading.Event()
+
+        def ask() -> None:
+            app.set_current()
+            for name, task in tasks.items():
+                if not is_late.is_set():
+                    answers[name] = self._route(task)
+
+        asking = threading.Thread(target=ask, daemon=True)
+        asking.start()
+        asking.join(MOST_SECONDS)
+        is_late.set()
+        self.tasks = {name: answers.get(name, {'doubt': 'the router is too slow to be asked'}) for name in tasks}
 
     def queue_names(self) -> set[str]:
         """Every queue that the application lists or sends to, also for tasks that only other programs have."""

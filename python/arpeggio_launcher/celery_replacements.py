@@ -14,13 +14,13 @@ from __future__ import annotations
 
 from typing import Any, Iterator
 
-from celery.worker import control, request, state
+from celery.worker import control, request, state, strategy
 
 from .app_import import find_app_or_refuse
 from .attempts.observer import expect_end, note_requeue
 from .attempts.replacement import replace_and_mark
 from .attempts.stopping import OwnRevocations
-from .eta_schedule.early_messages import EarlyMessages
+from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
 from .eta_schedule.entries import EntriesOnRedis
 from .eta_schedule.remote_control import RemoteControl
 from .large_values.arguments import restore_task_names
@@ -132,6 +132,8 @@ def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:
 def _for_the_schedule(parts: WorkerParts) -> Iterator[Replacement]:
     early = EarlyMessages(parts.schedule, parts.entries.entry_for)
     yield wrap('celery.worker.strategy:default', early.divert_from_timer)
+    if hasattr(strategy, 'task_scheduled'):
+        yield wrap('celery.worker.strategy:task_scheduled', remember_if_kept)
     yield wrap('kombu.pidbox:Node.handle', RemoteControl(parts.schedule).include_schedule)
     if isinstance(parts.entries, EntriesOnRedis):
         yield wrap('kombu.transport.redis:Transport._deliver', parts.entries.note_queue)

@@ -40,7 +40,7 @@ class SecondResultStore:
     def also_store_here(self, make_backend: Callable[[Celery], Backend], app: Celery) -> Backend:
         own = make_backend(app)
         own.is_of_app = True
-        own.store_result = functools.partial(self._store_in_both, own.store_result, app)
+        own.store_result = functools.partial(self._store_in_both, own, own.store_result)
         return own
 
     def used_by_carriers(self, backend: property) -> property:
@@ -52,14 +52,16 @@ class SecondResultStore:
 
         return backend.getter(backend_of)
 
-    def _store_in_both(self, store: Callable[..., Any], app: Celery, task_id: str, *args: Any, **kwargs: Any) -> Any:
+    def _store_in_both(self, own: Backend, store: Callable[..., Any], task_id: str, *args: Any, **kwargs: Any) -> Any:
         if not is_step_id(task_id):
             return store(task_id, *args, **kwargs)
         try:
-            store(task_id, *args, **kwargs)
+            # In the same place, the operator would hear the app's form of the result first.
+            if _place_of(own) != _place_of(self._store_of(own.app)):
+                store(task_id, *args, **kwargs)
         except Exception as error:  # The Workflow does not depend on this copy.
             log(f"the app's own result store did not take the state of task {task_id}: {error!r}")
-        return self._store_of(app).store_result(task_id, *args, **kwargs)
+        return self._store_of(own.app).store_result(task_id, *args, **kwargs)
 
     def _store_of(self, app: Celery) -> RedisBackend:
         if not hasattr(self._of_thread, 'store'):
@@ -69,3 +71,9 @@ class SecondResultStore:
                 setattr(store, name, self._omitted_prefix + getattr(store, name))
             self._of_thread.store = store
         return self._of_thread.store
+
+
+def _place_of(store: Backend) -> object:
+    if not isinstance(store, RedisBackend):
+        return None
+    return [store.task_keyprefix, *(store.connparams.get(part) for part in ('host', 'port', 'db'))]

@@ -360,6 +360,9 @@ end
 
 -- The ids. Their messages are marked and due at once: only a worker can call errbacks and tell a chord.
 function operations.revoke()
+  -- The operator and every worker hear the same request. If it is long, one of them does the work.
+  local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\n', 3))
+  if #ARGV > 12 and not redis.call('SET', request, '', 'NX', 'PX', 1000) then return end
   for i = 3, #ARGV do
     redis.call('ZADD', revoked, whole(now), ARGV[i])
     for _, name in ipairs(named(cjson.encode(ARGV[i]))) do

@@ -1,5 +1,6 @@
 import json
 import re
+import threading
 
 import pytest
 from celery import Celery
@@ -100,3 +101,19 @@ def test_inspect_can_read_the_route_with_its_priority():
     app = app_with(task_routes={'shop.work': {'queue': 'celery', 'priority': 3}})
     AppRoutes(app).show_to_inspect()
     assert json.loads(app.tasks['shop.work'].arpeggio_route) == {'queue': 'celery', 'isDefault': False, 'priority': 3}
+
+
+def test_a_router_that_never_answers_does_not_hold_the_worker_back(monkeypatch):
+    monkeypatch.setattr('arpeggio_launcher.app_routes.MOST_SECONDS', 0.01)
+    released = threading.Event()
+    app = Celery(set_as_current=False)
+    app.conf.task_routes = [lambda *_args, **_options: released.wait() and None]
+
+    @app.task(name='stuck', shared=False)
+    def stuck():
+        pass
+
+    try:
+        assert AppRoutes(app).tasks['stuck'] == {'doubt': 'the router is too slow to be asked'}
+    finally:
+        released.set()

@@ -71,6 +71,8 @@ test.each(kinds)(
       `ask = app.control.inspect(['celery@alone${at}'], timeout=2)`,
       "listed = lambda: [each['request']['args'] for own in (ask.scheduled() or {}).values() for each in own]",
       "while ['tomorrow', 0] not in listed(): time.sleep(0.05)",
+      "while not (held := ask.query_task('tomorrow')): pass",
+      'assert list(held.values()) == [{}], held',
       'print(due)',
     );
     await expect.poll(() => resultOf('soon'), within).toMatchObject({ status: 'SUCCESS' });

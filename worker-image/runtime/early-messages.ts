@@ -30,6 +30,8 @@ export interface EarlyMessagesOptions {
 export class EarlyMessages {
   readonly #options: EarlyMessagesOptions;
   readonly #timer: DueTimer;
+  /** Messages whose `store` got no answer. The schedule may have them, so they must not run here. */
+  readonly #inDoubt = new WeakSet<Delivery>();
   readonly #storing = new Set<Promise<unknown>>();
 
   constructor(options: EarlyMessagesOptions) {
@@ -48,6 +50,10 @@ export class EarlyMessages {
 
   isEarly(message: TaskMessage): boolean {
     return this.#delayOf(message) > 0;
+  }
+
+  isInDoubt(delivery: Delivery): boolean {
+    return this.#inDoubt.has(delivery);
   }
 
   /** Resolves to false if all messages had to go back to their queues. Never rejects. */
@@ -84,6 +90,8 @@ export class EarlyMessages {
     });
     const verdicts = await schedule.store(messages).catch((error: unknown): readonly StoreVerdict[] => {
       ports.log.warn({ error: (error as Error).message }, 'messages with an eta could not be scheduled; trying again');
+      const wasAnswered = ((error as Error).cause as Error | undefined)?.name === 'ReplyError';
+      for (const { delivery } of wasAnswered ? [] : early) this.#inDoubt.add(delivery);
       return [];
     });
     return early.map((each, at) => this.#follow(each, verdicts[at])).includes(true);
@@ -93,7 +101,8 @@ export class EarlyMessages {
     const { ports, keep, begin } = this.#options;
     const { delivery, message } = early;
     const delayMs = this.#delayOf(message);
-    if (verdict === undefined) return keep(early, Math.min(delayMs, STORE_AGAIN_MS));
+    if (verdict === undefined) return keep(early, Math.min(delayMs, STORE_AGAIN_MS) || STORE_AGAIN_MS);
+    this.#inDoubt.delete(delivery);
     if (verdict === 'Off') return keep(early, delayMs);
     if (verdict === 'Revoked') begin({ ...delivery, isWithdrawn: true });
     else {

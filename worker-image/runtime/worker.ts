@@ -219,7 +219,9 @@ export class TaskWorker implements ControlledWorker {
   /** Begins a message that has waited. Without room it joins the back of its queue, as if it had been sent now. */
   #begin(delivery: Delivery): void {
     const received = this.#receive(delivery);
-    if (received.todo !== 'Wait') {
+    if (received.todo === 'Run' && this.#early?.isInDoubt(delivery) === true)
+      void this.#schedule([{ delivery, message: received.message }]);
+    else if (received.todo !== 'Wait') {
       if (!this.#start(delivery, received)) this.#inHand.sendBack(delivery);
     } else if (this.#early?.isEarly(received.message) === true)
       void this.#schedule([{ delivery, message: received.message }]);

@@ -7,6 +7,11 @@ import { patienceMs } from './task-options.ts';
 /** A pod may need a new node and a large image. */
 export const startWithinMs = 600_000;
 
+/** A canvas that waits asks every few seconds. After this long without a question, none waits any more. */
+const abandonedMs = 60_000;
+/** Pools that could not be asked get another chance after this time. */
+export const askAgainMs = 3_600_000;
+
 /** A pool whose app has not said how it routes its tasks. */
 export interface SilentPool {
   readonly pool: WorkerPool;
@@ -30,9 +35,21 @@ interface Begun {
 export class AppInquiries {
   /** By pool and app. */
   readonly #begun = new Map<string, Begun>();
+  /** From this time on, all pools are asked anew. */
+  #forgetAtMs = Infinity;
+  #hasGivenUp = false;
 
   /** `silent`: all such pools of the connection. */
   next(silent: readonly SilentPool[], nowMs: number): Inquiry {
+    if (nowMs >= this.#forgetAtMs) this.#begun.clear();
+    const inquiry = this.#choose(silent, nowMs);
+    const givesUp = 'failures' in inquiry;
+    if (!givesUp || !this.#hasGivenUp) this.#forgetAtMs = nowMs + (givesUp ? askAgainMs : abandonedMs);
+    this.#hasGivenUp = givesUp;
+    return inquiry;
+  }
+
+  #choose(silent: readonly SilentPool[], nowMs: number): Inquiry {
     const keys = new Set(silent.map(keyOf));
     for (const key of this.#begun.keys()) if (!keys.has(key)) this.#begun.delete(key);
     const failures: string[] = [];

@@ -7,13 +7,14 @@ and has sent `task-received`.
 from __future__ import annotations
 
 import time
-from typing import Any, Callable
+from typing import Any, Callable, NamedTuple
 
 from celery import Celery, Task
 from celery.worker import state
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 from celery.worker.request import logger as request_logger
+from redis import ResponseError
 
 from ..pod_status import log
 from ..servers import REDIS_ERRORS
@@ -33,6 +34,13 @@ class TimerOfStrategy:
         return getattr(self._timer, name)
 
 
+class Early(NamedTuple):
+    request: Request
+    entry: Entry | None
+    # Leaves the message to Celery's timer, and returns the timer's entry.
+    keep: Callable[[], object]
+
+
 class EarlyMessages:
     def __init__(self, schedule: Schedule, entry_of: Callable[[Request], Entry | None]) -> None:
         """`entry_of` is called while the message is delivered. It returns None for a message that has to stay here."""
@@ -44,14 +52,14 @@ class EarlyMessages:
     ) -> Any:
         timer = consumer.timer
 
-        def call_at(eta: float, begin: Callable[..., None], args: tuple[Any, ...], **options: Any) -> None:
+        def call_at(eta: float, begin: Callable[..., None], args: tuple[Any, ...], **options: Any) -> Any:
             request = args[0]
             if _seconds_until(request) <= 0:
                 begin(*args)  # Through the timer, the worker would take another message before this one has its slot.
             else:
-                self._store(
-                    request, self._entry_of(request), consumer, lambda: timer.call_at(eta, begin, args, **options)
-                )
+                early = Early(request, self._entry_of(request), lambda: timer.call_at(eta, begin, args, **options))
+                self._store(early, consumer)
+            return _timer_entry_of(request)
 
         consumer.timer = TimerOfStrategy(timer, call_at)
         try:
@@ -59,18 +67,23 @@ class EarlyMessages:
         finally:
             consumer.timer = timer
 
-    def _store(self, request: Request, entry: Entry | None, consumer: Consumer, keep: Callable[[], object]) -> None:
-        """`keep` leaves the message to Celery's timer."""
-        seconds = _seconds_until(request)
+    def _store(self, early: Early, consumer: Consumer, is_in_doubt: bool = False) -> None:
+        """`is_in_doubt`: an earlier call got no answer. The schedule may have the message, so it must not run here."""
+        request, entry, keep = early
+        seconds = max(0, _seconds_until(request))
         try:
-            verdict = self._schedule.store(entry, seconds) if entry and seconds > 0 else 'Off'
+            verdict = self._schedule.store(entry, seconds) if entry and (seconds or is_in_doubt) else 'Off'
         except REDIS_ERRORS as error:
             log(f'{request.name}[{request.id}] could not be scheduled, the worker tries again: {error}')
-            consumer.timer.call_after(min(seconds, STORE_AGAIN_SECONDS), self._store, (request, entry, consumer, keep))
+            again = (early, consumer, is_in_doubt or not isinstance(error, ResponseError))
+            pause = min(seconds, STORE_AGAIN_SECONDS) or STORE_AGAIN_SECONDS
+            request._eta_timer_entry = consumer.timer.call_after(pause, self._store, again)
             return
         if verdict == 'Off':
-            keep()
+            request._eta_timer_entry = keep()
             return
+        if _timer_entry_of(request) and state.requests.get(request.id) is request:
+            state.task_ready(request)
         consumer.qos.decrement_eventually()  # Celery has made room for one more message.
         if verdict == 'Revoked':
             state.revoked.add(request.id)
@@ -78,6 +91,17 @@ class EarlyMessages:
         else:
             # At once: on Redis the message keeps its tag, and may be back before a deferred acknowledgement.
             request.message.ack_log_error(request_logger, consumer.connection_errors)
+
+
+def remember_if_kept(task_scheduled: Callable[..., None], request: Request) -> None:
+    """Celery 5.7 would hold every scheduled request in memory, and go on saying that it has the task."""
+    if _timer_entry_of(request):
+        task_scheduled(request)
+
+
+def _timer_entry_of(request: Request) -> object:
+    """Celery 5.7 cancels this entry when it loses its connection, because the message then returns to its queue."""
+    return getattr(request, '_eta_timer_entry', None)
 
 
 def _seconds_until(request: Request) -> float:

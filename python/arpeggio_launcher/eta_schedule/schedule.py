@@ -17,6 +17,8 @@ from ..shared_with_operator import SCHEDULE_LUA
 # How often to look for messages that other workers have stored. Each worker knows at once about its own.
 LOOK_SECONDS = 1
 CLOSE_WITHIN_SECONDS = 5
+# A script blocks all other clients of Redis.
+IDS_A_CALL = 500
 
 
 class Entry(NamedTuple):
@@ -57,7 +59,8 @@ class Schedule:
         return str(verdict.decode())
 
     def revoke(self, ids: Sequence[str]) -> None:
-        self._call('revoke', *ids)
+        for at in range(0, len(ids), IDS_A_CALL):
+            self._call('revoke', *ids[at : at + IDS_A_CALL])
         self._look_within(0)
 
     def texts_for(self, node_name: str) -> list[bytes]:

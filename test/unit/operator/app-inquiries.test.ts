@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { AppInquiries, startWithinMs, type SilentPool } from '#operator/controllers/canvas/app-inquiries.ts';
+import {
+  AppInquiries,
+  askAgainMs,
+  startWithinMs,
+  type SilentPool,
+} from '#operator/controllers/canvas/app-inquiries.ts';
 import { patienceMs } from '#operator/controllers/canvas/task-options.ts';
 
 function silent(name: string, spec: object = {}, facts: Partial<SilentPool> = {}): SilentPool {
@@ -11,11 +16,28 @@ function silent(name: string, spec: object = {}, facts: Partial<SilentPool> = {}
 const cpu = silent('cpu');
 const gpu = silent('gpu', { accelerator: { count: 1 } });
 
+/** A canvas that waits asks again and again. */
+function waitUntil(inquiries: AppInquiries, pools: readonly SilentPool[], [fromMs, untilMs]: [number, number]): void {
+  for (let nowMs = fromMs; nowMs < untilMs; nowMs += 10_000) inquiries.next(pools, nowMs);
+}
+
+test('a pool is started again for a later canvas, if the one that waited is gone or an hour has passed', () => {
+  const inquiries = new AppInquiries();
+  inquiries.next([cpu], 0);
+  expect(inquiries.next([cpu], startWithinMs)).toEqual({ waitsFor: cpu.pool, isNew: true });
+  const gaveUpAtMs = 2 * startWithinMs;
+  waitUntil(inquiries, [cpu], [startWithinMs, gaveUpAtMs + 1]);
+  expect(inquiries.next([cpu], gaveUpAtMs + askAgainMs - 1)).toHaveProperty('failures');
+  expect(inquiries.next([cpu], gaveUpAtMs + askAgainMs)).toEqual({ waitsFor: cpu.pool, isNew: true });
+});
+
 test('a pool without GPUs is asked first, the next one after a time, and then canvases go on', () => {
   const inquiries = new AppInquiries();
   expect(inquiries.next([gpu, cpu], 0)).toEqual({ waitsFor: cpu.pool, isNew: true });
+  waitUntil(inquiries, [gpu, cpu], [0, startWithinMs]);
   expect(inquiries.next([gpu, cpu], startWithinMs - 1)).toEqual({ waitsFor: cpu.pool, isNew: false });
   expect(inquiries.next([gpu, cpu], startWithinMs)).toEqual({ waitsFor: gpu.pool, isNew: true });
+  waitUntil(inquiries, [gpu, cpu], [startWithinMs, 2 * startWithinMs]);
   expect(inquiries.next([gpu, cpu], 2 * startWithinMs)).toEqual({
     failures: [
       expect.stringContaining('cpu has had no ready pod'),
