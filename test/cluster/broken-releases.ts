@@ -3,7 +3,7 @@ import { CELERY_APP_IMAGE } from '../../tools/cluster/images.ts';
 import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
 
 const files = {
-  'good.py': "import celery\napp = celery.Celery()\napp.task(name='greet')(lambda: 'hello')",
+  'good.py': "import celery\napp = celery.Celery()\n@app.task(name='greet')\ndef greet(): return 'hello'",
   'broken.py': 'import not_in_this_image',
   'good-tasks.ts': "export const greet = () => 'hello';",
   'broken-tasks.ts': "import 'not-in-this-image';",
