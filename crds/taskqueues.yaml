@@ -117,11 +117,14 @@ spec:
                   maxLength: 253
                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                 queueName:
-                  description: The name of the queue in the broker, as Celery clients know it. The default is the name of this object.
+                  description: The name of the queue in the broker, as Celery clients know it. The default is the name of this object. It may hold any characters except , * ? $ " and the backslash.
                   type: string
                   minLength: 1
                   maxLength: 200
-                  pattern: ^[A-Za-z0-9_.][A-Za-z0-9_.-]*$
+                  pattern: ^[^\x00-\x20\x7f,*?$"\\-]( *[^\x00-\x20\x7f,*?$"\\])*$
+                  x-kubernetes-validations:
+                    - rule: '!self.matches(''^(arp|unacked|unacked_index|unacked_mutex):'')'
+                      message: begins like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:); choose another
                   nullable: true
                 queueType:
                   description: 'Only for RabbitMQ: the type of the queue, if the operator has to create it. The default is that of the virtual host, usually classic. Celery applications must declare the same type.'
@@ -136,6 +139,78 @@ spec:
                   maximum: 255
                   format: int64
                   nullable: true
+                queueArguments:
+                  type: object
+                  properties:
+                    x-dead-letter-exchange:
+                      description: The exchange that gets the messages that expire, are rejected or do not fit.
+                      type: string
+                      maxLength: 255
+                      nullable: true
+                    x-dead-letter-routing-key:
+                      description: The routing key of these messages. The default is their own.
+                      type: string
+                      maxLength: 255
+                      nullable: true
+                    x-message-ttl:
+                      description: After so many milliseconds a waiting message is dropped.
+                      type: integer
+                      minimum: 0
+                      format: int64
+                      nullable: true
+                    x-expires:
+                      description: After so many milliseconds without use the queue is deleted.
+                      type: integer
+                      minimum: 1
+                      format: int64
+                      nullable: true
+                    x-max-length:
+                      description: The most waiting messages.
+                      type: integer
+                      minimum: 0
+                      format: int64
+                      nullable: true
+                    x-max-length-bytes:
+                      description: The most bytes of waiting messages.
+                      type: integer
+                      minimum: 0
+                      format: int64
+                      nullable: true
+                    x-overflow:
+                      description: Whether a full queue drops its oldest message or refuses the new one.
+                      type: string
+                      enum:
+                        - drop-head
+                        - reject-publish
+                        - reject-publish-dlx
+                    x-delivery-limit:
+                      description: 'Only for quorum queues: how often a message may come back before it is dropped. -1: no limit.'
+                      type: integer
+                      minimum: -1
+                      format: int64
+                      nullable: true
+                    x-single-active-consumer:
+                      description: If true, only one worker at a time gets messages.
+                      type: boolean
+                      nullable: true
+                    x-queue-type:
+                      description: 'Refused: write queueType.'
+                      type: string
+                      maxLength: 255
+                      nullable: true
+                    x-max-priority:
+                      description: 'Refused: write maxPriority.'
+                      type: integer
+                      format: int64
+                      nullable: true
+                  x-kubernetes-validations:
+                    - rule: '!has(self.x__dash__queue__dash__type)'
+                      message: 'x-queue-type has a field of its own: write queueType in spec'
+                    - rule: '!has(self.x__dash__max__dash__priority)'
+                      message: 'x-max-priority has a field of its own: write maxPriority in spec'
+                  description: 'Only for RabbitMQ: further arguments of the queue, if the operator has to create it. Write them as in queue_arguments of the Celery application, which must declare the same. Arguments that are not listed here are passed on unchecked.'
+                  x-kubernetes-preserve-unknown-fields: true
+                  nullable: true
                 routes:
                   description: 'The names of the tasks that go to this queue, as in Celery task_routes. A name can be a glob: * matches any characters, and ? matches one. An exact name wins over a glob. Among globs, the longer literal prefix wins. Two queues that claim a task equally get the condition reason RouteConflict.'
                   maxItems: 1000
@@ -144,7 +219,7 @@ spec:
                     type: string
                     minLength: 1
                     maxLength: 255
-                    pattern: ^\S+$
+                    pattern: ^\S+( +\S+)*$
                   x-kubernetes-list-type: set
                   nullable: true
                 tasks:
@@ -156,7 +231,7 @@ spec:
                     type: string
                     minLength: 1
                     maxLength: 255
-                    pattern: ^\S+$
+                    pattern: ^\S+( +\S+)*$
                   x-kubernetes-list-type: set
                   nullable: true
                 retry:

@@ -94,8 +94,8 @@ spec:
                   minLength: 1
                   maxLength: 255
                   x-kubernetes-validations:
-                    - rule: self.matches(r"^[^\s*?[\]]+$")
-                      message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                    - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                      message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                   nullable: true
                 args:
                   maxItems: 1000
@@ -256,8 +256,8 @@ spec:
                         maxLength: 255
                         description: The task's name, exactly as the workers registered it.
                         x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+$")
-                            message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                       args:
                         maxItems: 1000
                         type: array
@@ -412,8 +412,8 @@ spec:
                         maxLength: 255
                         description: The task's name, exactly as the workers registered it.
                         x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+$")
-                            message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                       args:
                         maxItems: 1000
                         type: array
@@ -588,8 +588,8 @@ spec:
                         minLength: 1
                         maxLength: 255
                         x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+$")
-                            message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                         nullable: true
                         description: The name of a single task. See kubectl explain workflow.spec.task.
                       args:
@@ -740,7 +740,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -865,7 +865,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -1006,7 +1006,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -1154,7 +1154,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -1305,7 +1305,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -1448,7 +1448,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -1581,8 +1581,8 @@ spec:
                             minLength: 1
                             maxLength: 255
                             x-kubernetes-validations:
-                              - rule: self.matches(r"^[^\s*?[\]]+$")
-                                message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                              - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                                message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                             nullable: true
                           args:
                             maxItems: 1000
@@ -1747,7 +1747,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -1900,7 +1900,7 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 255
-                        pattern: ^[^\s*?[\]]+$
+                        pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                         description: The name of a single task. See kubectl explain workflow.spec.task.
                       args:
                         maxItems: 1000
@@ -2034,7 +2034,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -2159,7 +2159,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -2300,7 +2300,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -2447,7 +2447,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -2597,7 +2597,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -2740,7 +2740,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -2871,7 +2871,7 @@ spec:
                             type: string
                             minLength: 1
                             maxLength: 255
-                            pattern: ^[^\s*?[\]]+$
+                            pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             nullable: true
                           args:
                             maxItems: 1000
@@ -3020,7 +3020,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -3183,7 +3183,7 @@ spec:
                             type: string
                             minLength: 1
                             maxLength: 255
-                            pattern: ^[^\s*?[\]]+$
+                            pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             description: The name of a single task. See kubectl explain workflow.spec.task.
                           args:
                             maxItems: 1000
@@ -3317,7 +3317,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -3442,7 +3442,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -3583,7 +3583,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -3730,7 +3730,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -3880,7 +3880,7 @@ spec:
                                       type: string
                                       minLength: 1
                                       maxLength: 255
-                                      pattern: ^[^\s*?[\]]+$
+                                      pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                     args:
                                       maxItems: 1000
                                       type: array
@@ -4023,7 +4023,7 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 255
-                                    pattern: ^[^\s*?[\]]+$
+                                    pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                   args:
                                     maxItems: 1000
                                     type: array
@@ -4154,7 +4154,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 nullable: true
                               args:
                                 maxItems: 1000
@@ -4303,7 +4303,7 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 255
-                                    pattern: ^[^\s*?[\]]+$
+                                    pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                   args:
                                     maxItems: 1000
                                     type: array
@@ -4462,8 +4462,8 @@ spec:
                           minLength: 1
                           maxLength: 255
                           x-kubernetes-validations:
-                            - rule: self.matches(r"^[^\s*?[\]]+$")
-                              message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                            - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                              message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                           nullable: true
                           description: The name of a single task. See kubectl explain workflow.spec.task.
                         args:
@@ -4614,7 +4614,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -4739,7 +4739,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -4880,7 +4880,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -5028,7 +5028,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -5179,7 +5179,7 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 255
-                                    pattern: ^[^\s*?[\]]+$
+                                    pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                   args:
                                     maxItems: 1000
                                     type: array
@@ -5322,7 +5322,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -5455,8 +5455,8 @@ spec:
                               minLength: 1
                               maxLength: 255
                               x-kubernetes-validations:
-                                - rule: self.matches(r"^[^\s*?[\]]+$")
-                                  message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                                - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                                  message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                               nullable: true
                             args:
                               maxItems: 1000
@@ -5621,7 +5621,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -5757,8 +5757,8 @@ spec:
                       minLength: 1
                       maxLength: 255
                       x-kubernetes-validations:
-                        - rule: self.matches(r"^[^\s*?[\]]+$")
-                          message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                        - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                          message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                       nullable: true
                     args:
                       description: 'Positional arguments after the item: any JSON.'
@@ -5944,8 +5944,8 @@ spec:
                           minLength: 1
                           maxLength: 255
                           x-kubernetes-validations:
-                            - rule: self.matches(r"^[^\s*?[\]]+$")
-                              message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                            - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                              message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                           nullable: true
                           description: The name of a single task. See kubectl explain workflow.spec.task.
                         args:
@@ -6096,7 +6096,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -6221,7 +6221,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -6362,7 +6362,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -6510,7 +6510,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -6661,7 +6661,7 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 255
-                                    pattern: ^[^\s*?[\]]+$
+                                    pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                   args:
                                     maxItems: 1000
                                     type: array
@@ -6804,7 +6804,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -6955,8 +6955,8 @@ spec:
                         maxLength: 255
                         description: The task's name, exactly as the workers registered it.
                         x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+$")
-                            message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                       args:
                         maxItems: 1000
                         type: array

@@ -80,11 +80,27 @@ const delayOf = /^(?:[01]\.){28}/;
 /** Headers that RabbitMQ adds. It would mistake them for its own if the message were sent again. */
 const brokerHeader = /^x-(death|delivery-count|acquired-count|(first|last)-death-\w+|opt-.*)$/;
 
+/**
+ * Marks a message that a worker sent anew instead of returning it. It stands for RabbitMQ's flag `redelivered`, and is no
+ * part of the message's text.
+ */
+export const sentAnewHeader = 'arpeggio_sent_anew';
+
+/** The text of a message from `textFromAmqp`, for sending it anew. */
+export function markedAsSentAnew(text: string): string {
+  return text.replace(
+    /"headers":\{(?=(.))/,
+    (start, next) => `${start}"${sentAnewHeader}":true${next === '}' ? '' : ','}`,
+  );
+}
+
 /** In Celery's order: RabbitMQ 4 sorts headers by name, and `messageId` relies on `id` coming before users' headers. */
 const firstHeaders = ['lang', 'task', 'id'];
 
 function ownHeaders(headers: Json): Json {
-  const names = Object.keys(headers).filter((name) => !brokerHeader.test(name) && !firstHeaders.includes(name));
+  const names = Object.keys(headers).filter(
+    (name) => !brokerHeader.test(name) && name !== sentAnewHeader && !firstHeaders.includes(name),
+  );
   const first = firstHeaders.filter((name) => Object.hasOwn(headers, name));
   return Object.fromEntries([...first, ...names].map((name) => [name, headers[name]]));
 }

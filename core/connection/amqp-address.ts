@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { readAccount } from './redis-url.ts';
+import { isTlsOption, refusalOfTlsOptions } from './tls-options.ts';
 
 /**
  * The address of one RabbitMQ, and the account to use there. Contains a password: never log it, never put it into a
@@ -31,13 +32,14 @@ export function isAmqpUrl(text: string): boolean {
 
 /**
  * Parses `amqp://[user[:password]@]host[:port][/vhost]`, or `amqps://` for TLS, as Celery reads it: `//` and no path both
- * mean the virtual host `/`. The error is a sentence without a subject that says what is wrong and how to fix it. It
- * never repeats any part of the URL except the scheme and the name of an option.
+ * mean the virtual host `/`, and `pyamqp://` and `librabbitmq://` only choose a client for `amqp://`. The error is a
+ * sentence without a subject that says what is wrong and how to fix it. It never repeats any part of the URL except
+ * the scheme and the name of an option.
  */
 export function parseAmqpAddress(text: string): Result<AmqpAddress, string> {
   const trimmed = text.trim();
   const scheme = /^([a-z][a-z0-9+.-]*):\/\//i.exec(trimmed)?.[1]?.toLowerCase();
-  if (scheme !== 'amqp' && scheme !== 'amqps') {
+  if (!isAmqpUrl(trimmed)) {
     return fail(
       scheme === undefined
         ? `is not a URL; write ${example}`
@@ -70,12 +72,14 @@ function readUrl(url: URL, tls: boolean): Result<AmqpAddress, string> {
 
 /** Of the options that URLs of RabbitMQ may have, `heartbeat` is the only one that has a meaning here. */
 function readHeartbeat(url: URL): Result<Pick<AmqpAddress, 'heartbeat'>, string> {
-  const other = [...url.searchParams.keys()].find((key) => key !== 'heartbeat');
+  const other = [...url.searchParams.keys()].find((key) => key !== 'heartbeat' && !isTlsOption(key));
   if (other !== undefined || url.hash !== '') {
     return fail(
       'has options behind ? or #, of which only heartbeat=SECONDS is taken; TLS is chosen by amqps:// and trusted through the key ca.crt',
     );
   }
+  const refusal = refusalOfTlsOptions(url, 'amqps');
+  if (refusal !== undefined) return fail(refusal);
   const text = url.searchParams.get('heartbeat');
   if (text === null) return ok({});
   const seconds = /^[0-9]{1,3}$/.test(text) ? Number(text) : 0;

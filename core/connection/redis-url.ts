@@ -1,4 +1,5 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
+import { isTlsOption, refusalOfTlsOptions } from './tls-options.ts';
 
 /** Where a server is, and the account and the database to use there, as a URL says it. */
 export interface RedisPlace {
@@ -19,18 +20,15 @@ const maxDb = 1023;
 
 /**
  * Reads `scheme://[user[:password]@]host[:port][/db]`. The error is a sentence without a subject that says what is wrong
- * and how to fix it. It never repeats any part of the URL.
+ * and how to fix it. It never repeats any part of the URL except the name of a known option.
  */
 export function readRedisUrl(text: string, { example, defaultPort }: UrlForm): Result<RedisPlace, string> {
   if (!URL.canParse(text)) {
     return fail(`is not a URL; write ${example}, and special characters of a password as %xx`);
   }
   const url = new URL(text);
-  if (url.search !== '' || url.hash !== '') {
-    return fail(
-      'has options behind ? or #, which are not taken; TLS is chosen by rediss:// and trusted through the key ca.crt',
-    );
-  }
+  const refusal = refusalOfOptions(url);
+  if (refusal !== undefined) return fail(refusal);
   if (url.hostname === '') return fail(`names no host; write ${example}`);
   const db = parseDb(url.pathname);
   if (db === undefined) return fail(`has a path that is no database number from 0 to ${maxDb}; write ${example}`);
@@ -43,6 +41,14 @@ export function readRedisUrl(text: string, { example, defaultPort }: UrlForm): R
   return ok({ host: url.hostname.replace(/^\[|\]$/g, '').toLowerCase(), port, db, ...account });
 }
 
+function refusalOfOptions(url: URL): string | undefined {
+  if (url.search === '' && url.hash === '') return undefined;
+  if (url.protocol === 'sentinel:')
+    return 'has options behind ? or #, which are not taken; TLS is chosen by the key sentinelTls';
+  if (url.hash === '' && [...url.searchParams.keys()].every(isTlsOption)) return refusalOfTlsOptions(url, 'rediss');
+  return 'has options behind ? or #, of which only ssl_cert_reqs=required is taken; TLS is chosen by rediss:// and trusted through the key ca.crt';
+}
+
 /** The account of a URL. Undefined if a `%` begins no `%xx`. */
 export function readAccount(url: URL): Pick<RedisPlace, 'username' | 'password'> | undefined {
   const username = decodePart(url.username);
@@ -52,7 +58,7 @@ export function readAccount(url: URL): Pick<RedisPlace, 'username' | 'password'>
 }
 
 function parseDb(path: string): number | undefined {
-  const text = path.replace(/^\//, '');
+  const text = path.replace(/^\/+|\/+$/g, '');
   if (text === '') return 0;
   return /^[0-9]{1,4}$/.test(text) && Number(text) <= maxDb ? Number(text) : undefined;
 }

@@ -69,7 +69,7 @@ function readSentinelUrl(part: string): Result<RedisPlace, string> {
 
 function fitsFirst(part: string, place: RedisPlace, first: RedisPlace): boolean {
   const url = new URL(part);
-  const hasDb = url.pathname.length > 1;
+  const hasDb = /\d/.test(url.pathname);
   const hasAccount = url.username !== '' || url.password !== '';
   const isSameAccount = place.username === first.username && place.password === first.password;
   return (!hasDb || place.db === first.db) && (!hasAccount || isSameAccount);

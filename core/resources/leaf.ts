@@ -10,14 +10,14 @@ import { isoOf, msOf } from '#core/base/iso-date.ts';
 const text = (wanted = 'must be text') => z.string(wanted);
 
 const elementNameShape = /^[A-Za-z_][A-Za-z0-9_]*$/;
-const taskNameShape = /^[^\s*?[\]]+$/;
+const taskNameShape = /^[^\s*?[\]]+( +[^\s*?[\]]+)*$/;
 const spanShape = '(\\d{1,9}(\\.\\d{1,9})?(ms|s|m|h))+';
 const instantShape = '\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?(Z|[+-]\\d\\d:\\d\\d)';
 const noSpan = 'is no duration; write 90s, 10m or 1h30m';
 const noInstant = 'is no moment; write 2027-01-31T08:00:00Z or with an offset, 2027-01-31T09:00:00+01:00';
 const noSpanOrInstant = 'is neither a duration nor a moment; write 90s, 1h30m or 2027-01-31T08:00:00Z';
 const noElementName = 'is no name: letters, digits and _ only, and no digit at the front';
-const noTaskName = 'is no task name: it may not hold blanks or any of * ? [ ]';
+const noTaskName = 'is no task name: it may not hold any of * ? [ ], or blanks at its ends';
 
 /**
  * The error message for each pattern. Names of objects are not included: in long lists the API server would reject
@@ -41,7 +41,7 @@ export const objectName = () =>
       'is no object name: small letters, digits, - and . only, with a letter or digit at both ends',
     );
 
-/** The name of a Celery task: without whitespace and without the special characters of globs. */
+/** The name of a Celery task: without the special characters of globs, and with blanks only inside. */
 export const taskName = () =>
   text()
     .min(1, 'is empty; give the name of a task')

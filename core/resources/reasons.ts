@@ -81,6 +81,8 @@ export const taskQueueReasons = {
     'The queue can be used, and messages wait in it that nobody has taken for 10 s; no WorkerPool serves it. A Celery worker may.',
   ValueStoreUnavailable:
     'The queue can be used, and the object store for its large results cannot: tasks that return or get one wait for minutes, and then fail. The message names the way out.',
+  QueueArgumentsDiffer:
+    'The queue can be used, and RabbitMQ has it with other arguments than queueArguments, maxPriority and queueType say. The message names one.',
   ConnectionNotFound: 'The connection Secret does not exist in this namespace.',
   ConnectionInvalid: 'The connection Secret cannot be used as it stands; the message names the key.',
   HostNotAllowed: 'The connection names a host that the administrator did not allow.',
@@ -111,6 +113,8 @@ export const messagesKeptReasons = {
     'The queue is limited and drops its oldest messages when it is full, so tasks are lost. The message names the setting and what to do.',
   MessagesExpire: 'The queue drops messages that wait for too long, so tasks are lost.',
   QueueExpires: 'RabbitMQ deletes the queue with its messages when nobody uses it for some time.',
+  LowDeliveryLimit:
+    'The quorum queue drops a message that has come back a few times, as it does when workers die or lose their connection.',
   NoManagement: 'It is not known: the connection has no key management, so only the numbers of messages are read.',
   ManagementUnavailable: 'It is not known: the management API does not answer. Nothing else depends on it.',
 } as const;
@@ -177,6 +181,8 @@ export const settingsSafeReasons = {
     'The app itself looks for results elsewhere than the workers store them: in a database, as with django-db, or by RPC.',
   PrefixDiffers:
     'The app has another global_keyprefix than the connection, so its clients and the workers do not meet.',
+  QueueArgumentsDiffer:
+    'The app declares a queue with other arguments than it has in RabbitMQ. The workers use it as it is, and clients of the app cannot send to it.',
   QueueMissing:
     'The app lists a queue that has no TaskQueue, or sends tasks to one. There they wait, and no pool starts for them.',
 } as const;

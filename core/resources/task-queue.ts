@@ -5,6 +5,8 @@ import { limits } from '#core/base/limits.ts';
 import { deadLettersSchema } from './dead-letters.ts';
 import { largeValuesSchema } from './large-values.ts';
 import { count, objectName, span, timestamp } from './leaf.ts';
+import { queueArgumentsSchema } from './queue-arguments.ts';
+import { queueName } from './queue-name.ts';
 import { queueRetrySchema } from './retry.ts';
 import type { ObjectMetadata } from './object-metadata.ts';
 
@@ -38,6 +40,13 @@ const canvasesSchema = z.strictObject({
     ),
 });
 
+const taskOrGlob = () =>
+  z
+    .string()
+    .min(1)
+    .max(255)
+    .regex(/^\S+( +\S+)*$/, 'is neither the name of a task nor a glob: it may not have blanks at its ends');
+
 export const taskQueueSpecSchema = z
   .strictObject({
     connection: objectName()
@@ -45,17 +54,10 @@ export const taskQueueSpecSchema = z
       .describe(
         'The name of a Secret of type arpeggio.dev/connection in this namespace. The Secret says where the broker and the result store are.',
       ),
-    queueName: z
-      .string()
-      .min(1)
-      .max(200)
-      .regex(
-        /^[A-Za-z0-9_.][A-Za-z0-9_.-]*$/,
-        'is no name of a queue: letters, digits, _, . and - only, and no - at the front',
-      )
+    queueName: queueName()
       .exactOptional()
       .describe(
-        'The name of the queue in the broker, as Celery clients know it. The default is the name of this object.',
+        'The name of the queue in the broker, as Celery clients know it. The default is the name of this object. It may hold any characters except , * ? $ " and the backslash.',
       ),
     queueType: z
       .enum(['classic', 'quorum'])
@@ -71,10 +73,9 @@ export const taskQueueSpecSchema = z
       .describe(
         'Only for classic queues of RabbitMQ: the number of priorities, if the operator has to create the queue. Use 9 for the priorities of Workflows. Celery applications must declare the same x-max-priority. Without this field, RabbitMQ ignores priorities.',
       ),
+    queueArguments: queueArgumentsSchema.exactOptional(),
     routes: z
-      .array(
-        z.string().min(1).max(255).regex(/^\S+$/, 'is neither the name of a task nor a glob: it may not hold blanks'),
-      )
+      .array(taskOrGlob())
       .max(1000)
       .meta({ 'x-kubernetes-list-type': 'set' })
       .exactOptional()
@@ -82,9 +83,7 @@ export const taskQueueSpecSchema = z
         'The names of the tasks that go to this queue, as in Celery task_routes. A name can be a glob: * matches any characters, and ? matches one. An exact name wins over a glob. Among globs, the longer literal prefix wins. Two queues that claim a task equally get the condition reason RouteConflict.',
       ),
     tasks: z
-      .array(
-        z.string().min(1).max(255).regex(/^\S+$/, 'is neither the name of a task nor a glob: it may not hold blanks'),
-      )
+      .array(taskOrGlob())
       .min(1)
       .max(1000)
       .meta({ 'x-kubernetes-list-type': 'set' })

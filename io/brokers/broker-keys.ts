@@ -71,7 +71,7 @@ export class BrokerKeys {
     return `${this.#prefix}arp:lost:${tag}`;
   }
 
-  /** Messages of gone Celery workers that only the books had. They are to be sent to RabbitMQ again. */
+  /** Messages for the operator to send to RabbitMQ: those that only gone workers had, and those that it did not take. */
   get back(): string {
     return `${this.#prefix}arp:back`;
   }

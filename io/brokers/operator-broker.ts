@@ -15,6 +15,8 @@ export interface QueueWish {
   readonly type?: 'classic' | 'quorum' | undefined;
   /** Priorities from 0 to this number count, the highest first. Only for a classic queue. */
   readonly maxPriority?: number | undefined;
+  /** Further arguments, under the broker's own names. */
+  readonly arguments?: Readonly<Record<string, unknown>> | undefined;
 }
 
 export interface ShutdownListener {
@@ -74,10 +76,10 @@ export interface OperatorBroker extends Pick<
   /** For canvases that Celery clients send. Close what it returns. */
   openCanvases(): CanvasBroker;
   /**
-   * Makes a queue if there is none of this name. Changes nothing that exists. Undefined if a queue exists as soon as it has
-   * a message.
+   * Makes a queue if there is none of this name. Changes nothing that exists, and resolves to a sentence if that differs
+   * from the wish. Undefined if a queue exists as soon as it has a message.
    */
-  readonly prepare: ((wish: QueueWish) => Promise<void>) | undefined;
+  readonly prepare: ((wish: QueueWish) => Promise<string | undefined>) | undefined;
   /** Undefined if the broker has no such facts, or the connection does not say where to ask for them. */
   readonly readQueueFacts: ReadQueueFacts | undefined;
   /** What lies in a queue. Call it anew for each request. */

@@ -27,6 +27,8 @@ const sentences: Readonly<Record<Concern, (what: string) => string>> = {
     `the app looks for results in ${what}, and the workers store them in the connection of the queues, so get() and the app's own chords never end: add ResultBackend to spec.celery.keep, or set result_backend to the connection's address in all processes of the app`,
   PrefixDiffers: (what) =>
     `the app has the global_keyprefix ${what}, and the workers use that of the connection, so clients of the app wait for ever: write it into the connection Secret, under the key in brackets`,
+  QueueArgumentsDiffer: (what) =>
+    `the broker refuses the app's declaration of ${what}, so the workers use the queue as it is, and clients of the app cannot send to it: write the app's arguments into queueArguments, maxPriority and queueType of the TaskQueue, then delete the queue in the broker when it is empty; or change the app`,
   QueueMissing: (what) =>
     `the app sends tasks to ${what}, where they wait for ever if no other worker takes them: create a TaskQueue with this queueName, and list it in spec.queues of a pool`,
 };

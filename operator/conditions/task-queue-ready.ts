@@ -23,6 +23,8 @@ export interface TaskQueueFacts {
   readonly lacksValueStore?: boolean;
   /** Why the store for its large values does not work. */
   readonly valueStoreTrouble?: string;
+  /** How the queue in the broker differs from the arguments of the TaskQueue. */
+  readonly difference?: string;
   /** A WorkerPool whose workers cannot keep the weight of the queue on its broker. */
   readonly ignoresWeight?: { readonly pool: string; readonly brokerName: string };
   /** No worker takes the waiting messages, and no WorkerPool serves the queue. */
@@ -55,7 +57,15 @@ export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined 
     const pause = `nothing is taken from ${queueName} of connection ${connection} until spec.paused is false or absent; what runs goes on`;
     return { type: 'Ready', status: 'True', reason: 'Paused', message: pause };
   }
-  return judgeUse(facts);
+  return withDifference(judgeUse(facts), facts);
+}
+
+/** A queue works with any arguments, so another trouble keeps its reason. */
+function withDifference(verdict: Verdict, { queueName, difference }: TaskQueueFacts): Verdict {
+  if (difference === undefined) return verdict;
+  const way = `correct the TaskQueue, or delete ${queueName} in the broker when it is empty, and the operator makes it again`;
+  const message = `${verdict.message}. The queue keeps the arguments with which it was made: ${difference}; ${way}`;
+  return { ...verdict, reason: verdict.reason === 'Ready' ? 'QueueArgumentsDiffer' : verdict.reason, message };
 }
 
 /** Judges a queue that can be used. */

@@ -3,8 +3,9 @@
 Where several wrappers stand in one line, the first is called first. If a release lacks one of these names, the worker
 does not start, and its pool names it (`CeleryUnsupported`).
 
-Five attributes of single objects are replaced as well: `run` of each task (`large_values/arguments.py`),
+Six attributes of single objects are replaced as well: `run` of each task (`large_values/arguments.py`),
 `store_result` of an app's own result store (`second_result_store.py`),
+`parse_response` of a channel's client during one answer (`unreadable/screening.py`),
 `on_task_request` of the consumer (`on_rabbitmq/intake.py`), its `timer` while the handler of a task is made
 (`eta_schedule/early_messages.py`), and `_queue_cycle` of a channel during one request
 (`on_redis/intake.py`). Celery's own signals are connected in `run_worker.py`.
@@ -25,13 +26,16 @@ from .eta_schedule.entries import EntriesOnRedis
 from .eta_schedule.remote_control import RemoteControl
 from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
+from .message_origin import note_origin
+from .on_rabbitmq.existing_queues import ExistingQueues
 from .on_rabbitmq.intake import RabbitIntake
 from .on_rabbitmq.new_servers import counts_by_queue, make_exclusive
+from .on_rabbitmq.send_anew import note_sent_anew, return_or_send_anew
 from .on_redis.free_slots import FreeSlots
 from .on_redis.intake import RedisIntake
 from .on_redis.lost_connection import mark_as_unbegun
 from .replacing import Replacement, change, rely_on, wrap
-from .result_store import KEY_PREFIXES, count_member_when_back, prefix_that_celery_omits
+from .result_store import KEY_PREFIXES, call_when_back, count_member_when_back, prefix_that_celery_omits
 from .running_tasks import keep_running_jobs, keep_running_requests
 from .second_result_store import SecondResultStore
 from .sentinel_failover import SentinelFailover
@@ -42,9 +46,12 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _in_every_worker(parts)
     yield from _for_the_record_of_attempts(parts)
     yield from _in_the_result_store(parts)
+    yield from _for_unreadable_messages(parts)
+    yield from _for_sending(parts)
     if isinstance(parts.intake, RedisIntake):
         yield from _on_redis(parts.intake)
     if isinstance(parts.intake, RabbitIntake):
+        yield from _for_queues_of_rabbitmq(parts)  # First, so that the wrappers of the intake are called before these.
         yield from _on_rabbitmq(parts.intake)
     yield from _for_the_schedule(parts)
     if parts.pod.pool_type == 'prefork':
@@ -98,6 +105,26 @@ def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
     if prefix:
         for name in KEY_PREFIXES:
             yield change(f'celery.backends.redis:RedisBackend.{name}', lambda own: prefix + own)
+
+
+def _for_unreadable_messages(parts: WorkerParts) -> Iterator[Replacement]:
+    yield wrap('kombu:Queue.consume', note_origin)
+    yield wrap('celery.worker.consumer:Consumer.create_task_handler', parts.screening.screen_messages)
+    yield wrap('celery.worker.consumer:Consumer.on_decode_error', parts.screening.drop_undecoded)
+    if not parts.servers.is_rabbitmq:
+        yield wrap('kombu.transport.redis:Channel._brpop_read', parts.screening.screen_list_item)
+
+
+def _for_sending(parts: WorkerParts) -> Iterator[Replacement]:
+    yield wrap('celery.app.amqp:AMQP._create_task_sender', parts.sending.make_sender)
+    for name in ('RedisBackend.set_chord_size', 'RedisBackend.add_to_chord', 'ResultConsumer.consume_from'):
+        yield wrap(f'celery.backends.redis:{name}', call_when_back)
+
+
+def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:
+    yield wrap('kombu.transport.pyamqp:Channel.queue_declare', ExistingQueues(parts.lease).declare_or_accept)
+    yield wrap('kombu.transport.pyamqp:Message.reject', return_or_send_anew)
+    yield wrap('kombu.transport.pyamqp:Message.__init__', note_sent_anew)
 
 
 def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:

@@ -1,4 +1,4 @@
-"""Mends two weaknesses of Celery's result store in Redis."""
+"""Mends weaknesses of Celery's result store in Redis."""
 
 from __future__ import annotations
 
@@ -7,7 +7,9 @@ from typing import Any, Callable
 
 import celery
 from celery.backends.redis import RedisBackend
+from redis.exceptions import ConnectionError as RedisAway
 from redis.exceptions import NoPermissionError
+from redis.exceptions import TimeoutError as RedisTimeout
 
 from .servers import REDIS_ERRORS, Servers
 
@@ -20,6 +22,18 @@ def count_member_when_back(count: Callable[..., Any], backend: RedisBackend, *ar
         try:
             return count(backend, *args, **kwargs)
         except backend.connection_errors:
+            time.sleep(1)
+
+
+def call_when_back(call: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+    """For what Celery asks of the result store while it sends the next task. An error would fail the task before it."""
+    while True:
+        try:
+            return call(*args, **kwargs)
+        except Exception as error:
+            # Celery turns the error of a subscription that it could not renew into a RuntimeError.
+            if not any(isinstance(each, (RedisAway, RedisTimeout)) for each in (error, error.__context__)):
+                raise
             time.sleep(1)
 
 

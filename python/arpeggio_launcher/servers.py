@@ -9,6 +9,7 @@ from urllib.parse import SplitResult, quote, unquote, urlencode, urlsplit
 from redis import Redis, RedisError
 from redis.sentinel import Sentinel
 
+from .plain_url import plain_url
 from .pod import Pod
 from .shared_with_operator import RABBITMQ_BOOKS_PREFIX
 
@@ -55,6 +56,7 @@ class Servers:
             account, at, _ = places[0].netloc.rpartition('@')
             db = places[0].path.strip('/') or '0'
             return ';'.join(f'sentinel://{account}{at}{place.netloc.rpartition("@")[2]}/{db}' for place in places)
+        url = plain_url(url)
         return url + '?' + urlencode(self.trust) if url.lower().startswith('rediss://') else url
 
     def _sentinel_options(self, url: str, *name_keys: str) -> dict[str, Any]:

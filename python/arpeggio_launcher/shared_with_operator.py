@@ -41,6 +41,7 @@ DELIVERIES_HEADER = "arpeggio_deliveries"
 DEATHS_HEADER = "arpeggio_deaths"
 MOST_DEATHS_HEADER = "arpeggio_most_deaths"
 SUSPECT_HEADER = "arpeggio_suspect"
+SENT_ANEW_HEADER = "arpeggio_sent_anew"
 
 # Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.
 VALUES_ABOVE_HEADER = "arpeggio_values_above"

@@ -21,11 +21,13 @@ from .lease import Lease
 from .on_rabbitmq.intake import RabbitIntake
 from .on_redis.intake import RedisIntake
 from .orders import Orders
+from .patient_sending import PatientSending
 from .pod import Pod
 from .servers import Servers
 from .shared_with_operator import VOLUME_PATH
 from .suspects.admission import Admission
 from .suspects.isolation import Isolation
+from .unreadable.screening import Screening
 from .work_done import WorkDone
 
 
@@ -37,6 +39,8 @@ class WorkerParts:
         self.settings = AppSettings(pod, servers, books.name)
         self.work = WorkDone()
         self.values = _value_store_of(pod)
+        self.screening = Screening(books)
+        self.sending = PatientSending(books, servers.is_rabbitmq, pod.options.get('leaveSeconds'))
         orders, isolation = Orders(), Isolation(books)
         self.intake: Intake = (
             RabbitIntake(pod, books, orders, isolation)

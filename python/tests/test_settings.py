@@ -27,6 +27,21 @@ def test_tls_always_checks_the_certificate(pod_with):
     assert servers.broker_url == 'rediss://redis.invalid/0?ssl_cert_reqs=required'
 
 
+@pytest.mark.parametrize(
+    ('given', 'plain'),
+    [
+        ('rediss://r.invalid/1?ssl_cert_reqs=CERT_REQUIRED', 'rediss://r.invalid/1?ssl_cert_reqs=required'),
+        ('redis://:p%40@r.invalid:6379//', 'redis://:p%40@r.invalid:6379/0'),
+        ('redis://r.invalid/3/', 'redis://r.invalid/3'),
+        ('pyamqp://me:pw@r.invalid//', 'amqp://me:pw@r.invalid//'),
+        ('amqps://r.invalid/a?ssl_cert_reqs=required&heartbeat=9', 'amqps://r.invalid/a?heartbeat=9'),
+    ],
+)
+def test_celery_gets_one_spelling_of_a_url(pod_with, given, plain):
+    servers = Servers(pod_with(broker=given, results=REDIS), {})
+    assert (servers.broker_url, servers.is_rabbitmq) == (plain, plain.startswith('amqp'))
+
+
 @pytest.mark.parametrize(('path', 'vhost'), [('', '/'), ('/%2F', '/'), ('/a%20b*', 'a%20b%2A')])
 def test_the_books_of_a_rabbitmq_are_named_after_its_virtual_host(pod_with, path, vhost):
     servers = Servers(pod_with(broker=f'amqp://rabbit.invalid{path}', results=REDIS, resultKeyPrefix='ml:'), {})

@@ -1,5 +1,6 @@
 import { keptMs, noteLimits, noteTimes, replacesHeader } from '#core/attempts/attempt-note.ts';
 import { limits } from '#core/base/limits.ts';
+import { sentAnewHeader } from '#core/celery/amqp-message.ts';
 import { descriptionTerms } from '#core/celery/description-terms.ts';
 import * as largeValue from '#core/celery/large-value.ts';
 import { heldOnlyArgument } from '#core/celery/inspection.ts';
@@ -66,6 +67,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     DEATHS_HEADER: message.deathsHeader,
     MOST_DEATHS_HEADER: message.mostDeathsHeader,
     SUSPECT_HEADER: message.suspectHeader,
+    SENT_ANEW_HEADER: sentAnewHeader,
   },
   'Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.': {
     VALUES_ABOVE_HEADER: largeValue.valuesAboveHeader,

@@ -156,6 +156,18 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     await expect.poll(read).toMatchObject([[queue, { loss: undefined }]]);
   });
 
+  test('counts what workers hold by the whole name of the queue', async () => {
+    const { broker, client, keys } = await open({ [prefixKey]: 'names:' });
+    const queues = ['prod:mails', 'v1.2:3', 'größe 1'];
+    for (const queue of queues) await client.hset(keys.unacked, `arp:pod.1:${queue}:7`, '[]');
+    await client.hset(keys.unacked, 'of-celery', String.raw`[{}, "", "gr\u00f6\u00dfe 1"]`);
+    const { taken = [], servedElsewhere } = await broker.readDepths({ queues, podUids: ['pod'] });
+    expect(new Set(taken)).toEqual(
+      new Set(queues.map((queue) => ({ podUid: 'pod', incarnation: 1, queue, count: 1 }))),
+    );
+    expect(servedElsewhere).toEqual(new Set(['größe 1']));
+  });
+
   test('keeps rules and resting pods, and knows leases', async () => {
     const { broker, client, keys, queue } = await queueOf();
     const read = () => broker.readDepths({ queues: [queue], podUids: ['pod'] });

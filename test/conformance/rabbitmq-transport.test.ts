@@ -244,6 +244,44 @@ describe.each(rabbitReleases)('RabbitMQ %s', (release) => {
     await kept.close();
   });
 
+  test('keeps a message that is handed back more often than a low delivery limit allows', async () => {
+    const queue = await queueWith(['a'], { type: 'quorum', arguments: { 'x-delivery-limit': 1 } });
+    const feed = open().feed([queue]);
+    const seen: AmqpDelivery[] = [];
+    for (let times = 1; times <= 5; times += 1) {
+      await expect.poll(async () => seen.push(...(await feed.take(1)))).toBe(times);
+      feed.release(seen.slice(-1), 'Back');
+    }
+    await feed.close();
+    expect(seen.map(({ isRedelivered }) => isRedelivered)).toEqual([false, true, true, true, true]);
+    expect(new Set(seen.map(({ text }) => text)).size).toBe(1);
+  });
+
+  test('makes a classic queue that a declaration without a type fits, and names an argument that differs', async () => {
+    const wish = { arguments: { 'x-dead-letter-exchange': 'failed' } };
+    const queue = await queueWith([], { type: 'classic', ...wish });
+    expect(await rabbit.manage('GET', `/queues/VHOST/${queue}`)).toMatchObject({
+      arguments: { 'x-queue-type': 'classic' },
+    });
+    expect(await open().compare({ queue, ...wish })).toBeUndefined();
+    expect(await open().compare({ queue })).toBe(
+      "x-dead-letter-exchange is none in the TaskQueue and 'failed' in RabbitMQ",
+    );
+  });
+
+  test.runIf(release !== '3.10')('makes a classic queue where the default type is quorum', async () => {
+    const vhost = `${rabbit.address.vhost}-quorum`;
+    await rabbit.manage('PUT', `/vhosts/${vhost}`, { default_queue_type: 'quorum' });
+    await rabbit.manage('PUT', `/permissions/${vhost}/guest`, { configure: '.*', write: '.*', read: '.*' });
+    const transport = openAmqp({ address: { ...rabbit.address, vhost }, name: 'test' });
+    await transport.prepare({ queue: 'typed', type: 'classic' });
+    await transport.prepare({ queue: 'urgent', maxPriority: 9 });
+    await transport.close();
+    const made = await rabbit.manage('GET', `/queues/${vhost}`);
+    await rabbit.manage('DELETE', `/vhosts/${vhost}`);
+    expect(made).toMatchObject([{ type: 'classic' }, { type: 'classic' }]);
+  });
+
   test('prepares a queue once, and leaves alone what exists', async () => {
     const queue = await queueWith([], { maxPriority: 5 });
     await open().prepare({ queue, type: 'quorum' });

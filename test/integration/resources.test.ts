@@ -175,7 +175,20 @@ describe('a TaskQueue and a WorkerPool', () => {
       spec: { ...pool, runtime: 'Ruby' },
       says: 'supported values: "TypeScript", "Celery"',
     },
-    { why: 'a wire name with blanks', kind: 'TaskQueue', spec: { queueName: 'a b' }, says: 'spec.queueName' },
+    { why: 'a wire name with a comma', kind: 'TaskQueue', spec: { queueName: 'a,b' }, says: 'spec.queueName' },
+    { why: 'a wire name of our own keys', kind: 'TaskQueue', spec: { queueName: 'arp:books' }, says: 'choose another' },
+    {
+      why: 'a priority among the arguments',
+      kind: 'TaskQueue',
+      spec: { queueArguments: { 'x-max-priority': 9 } },
+      says: 'write maxPriority in spec',
+    },
+    {
+      why: 'a time to live in words',
+      kind: 'TaskQueue',
+      spec: { queueArguments: { 'x-message-ttl': '1m' } },
+      says: 'spec.queueArguments.x-message-ttl',
+    },
     {
       why: 'priorities of a quorum queue',
       kind: 'TaskQueue',

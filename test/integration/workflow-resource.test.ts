@@ -112,7 +112,7 @@ describe('a Workflow is refused at once when', () => {
     },
     { why: 'nothing may run', spec: { task: 'a', maxParallel: 0 }, says: 'spec.maxParallel: Invalid value' },
     { why: 'a chord has no body', spec: { chord: { header: [] } }, says: 'spec.chord.body: Required value' },
-    { why: 'a task has two words', spec: { task: 'a b' }, says: 'spec.task: Invalid value: "a b"' },
+    { why: 'a task is a glob', spec: { task: 'a*' }, says: 'spec.task: Invalid value: "a*"' },
     { why: 'a field is unknown', spec: { task: 'a', timelimit: '1h' }, says: 'unknown field "spec.timelimit"' },
     {
       why: 'a handler is a chain',

@@ -7,7 +7,7 @@ import { failureFinder } from './failure-finder.ts';
 import { LiveChannel } from './live-channel.ts';
 import { LiveConnection } from './live-connection.ts';
 import type { QueueWish } from '../operator-broker.ts';
-import { prepareQueue } from './prepare-queue.ts';
+import { compareQueue, prepareQueue } from './prepare-queue.ts';
 import { Publisher, type AmqpPublication, type Fate } from './publisher.ts';
 import { purgeQueue } from './purge-queue.ts';
 import { QueueCounter, type QueueCounts } from './queue-counter.ts';
@@ -28,6 +28,8 @@ export interface AmqpTransport {
   findFailure(): Promise<ServerFailure | undefined>;
   /** Makes the queue, as Celery would, if there is none of this name. An existing queue keeps its settings. */
   prepare(wish: QueueWish): Promise<void>;
+  /** Says in which argument an existing queue differs from the wish. Undefined if in none, or if the account may not ask. */
+  compare(wish: QueueWish): Promise<string | undefined>;
   /**
    * Sends messages, and says of each one what became of it. Rejects only if nothing was sent: there is no connection, or
    * the server takes no messages now.
@@ -86,6 +88,7 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     },
     findFailure: failureFinder(address, counter, publishing),
     prepare: (wish) => prepareQueue(working, wish),
+    compare: (wish) => compareQueue(working, wish),
     publish: (messages) => publisher.publish(messages),
     waiting: async (queues) => {
       const counts = await counter.count(queues);

@@ -1,3 +1,4 @@
+import { errorText } from '#core/base/error-text.ts';
 import type { QueueWish } from '../operator-broker.ts';
 import { isMissing, unavailable } from './amqp-failure.ts';
 import { LiveChannel } from './live-channel.ts';
@@ -28,13 +29,37 @@ export async function prepareQueue(connection: LiveConnection, wish: QueueWish):
   }
 }
 
-function argumentsFor({ type, maxPriority }: QueueWish): Record<string, unknown> {
+const inequivalent = /inequivalent arg '([^']*)' for queue .*: received (.*) but current is (.*?)"?$/s;
+
+/** Declares the queue as a Celery program would. RabbitMQ names the first argument that differs. */
+export async function compareQueue(connection: LiveConnection, wish: QueueWish): Promise<string | undefined> {
+  const channel = new LiveChannel(connection);
+  try {
+    await (await channel.get()).assertQueue(wish.queue, { durable: true, arguments: argumentsFor(wish) });
+    return undefined;
+  } catch (error) {
+    const said = errorText(error).replaceAll(/the value ('.*?') of type '\w+'/g, '$1');
+    const [, name, wished, current] = inequivalent.exec(said) ?? [];
+    if (name !== undefined) return `${name} is ${wished} in the TaskQueue and ${current} in RabbitMQ`;
+    const failure = unavailable(connection.address, error);
+    if (failure.isForbidden) return undefined;
+    // The queue exists and works, although RabbitMQ would not make one with these arguments.
+    if (failure.isRefusal) return failure.message;
+    throw failure;
+  } finally {
+    await channel.close();
+  }
+}
+
+function argumentsFor({ type, maxPriority, arguments: further }: QueueWish): Record<string, unknown> {
   return tableOf({
-    ...(type === 'quorum' ? { 'x-queue-type': type } : {}),
-    ...(maxPriority === undefined ? {} : { 'x-max-priority': maxPriority }),
+    // The default type of a virtual host may be quorum, which has no x-max-priority.
+    ...(maxPriority === undefined ? {} : { 'x-queue-type': 'classic', 'x-max-priority': maxPriority }),
+    ...(type === undefined ? {} : { 'x-queue-type': type }),
     // Not compared. Since RabbitMQ 4, a Celery worker with late acknowledgement can run a task for so long; by default
     // it is cut off after 30 minutes.
     'x-consumer-timeout': LONGEST_TASK_MS,
+    ...further,
   });
 }
 

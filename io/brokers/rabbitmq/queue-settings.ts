@@ -35,9 +35,13 @@ interface Loss {
   readonly wayOut: (settings: QueueSettings, policy: string | undefined) => string;
 }
 
-const anew = 'delete the queue when it is empty, and the operator makes it without that';
+const anew =
+  'delete the queue when it is empty, and the operator makes it without that, unless spec.queueArguments has it';
 const remove = (_settings: QueueSettings, policy: string | undefined): string =>
   policy === undefined ? anew : 'remove it there';
+
+/** A message comes back for each death of its worker until it is a dead letter, and for each lost connection. */
+const safeDeliveryLimit = 10;
 
 const losses: readonly Loss[] = [
   {
@@ -64,6 +68,12 @@ const losses: readonly Loss[] = [
     says: (value) => `is deleted with its messages when no worker asks for them for ${String(value)} ms`,
     wayOut: remove,
   },
+  {
+    setting: 'delivery-limit',
+    reason: 'LowDeliveryLimit',
+    says: (value) => `drops messages that come back more than ${String(value)} times from lost workers or connections`,
+    wayOut: (_settings, policy) => (policy === undefined ? anew : `raise it there to ${safeDeliveryLimit} or more`),
+  },
 ];
 
 function keepOldest(settings: QueueSettings): string {
@@ -86,8 +96,13 @@ interface Found {
   readonly policy?: string;
 }
 
-/** A full queue that refuses messages loses none: whoever sends them tries again. */
 function isHarmless(settings: QueueSettings, setting: string): boolean {
+  if (setting === 'delivery-limit') {
+    const limit = Number(find(settings, setting)?.value);
+    // A policy may also match classic queues, which count nothing.
+    return settings.arguments['x-queue-type'] !== 'quorum' || limit < 0 || limit >= safeDeliveryLimit;
+  }
+  // A full queue that refuses messages loses none: whoever sends them tries again.
   const overflow = find(settings, 'overflow')?.value ?? 'drop-head';
   return setting.startsWith('max-length') && overflow !== 'drop-head';
 }

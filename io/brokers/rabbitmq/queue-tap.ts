@@ -1,5 +1,5 @@
 import type { Channel, ConsumeMessage, GetMessage } from 'amqplib';
-import { textFromAmqp } from '#core/celery/amqp-message.ts';
+import { markedAsSentAnew, sentAnewHeader, textFromAmqp } from '#core/celery/amqp-message.ts';
 import { processTimers, rest } from '../../process-timers.ts';
 import { isMissing } from './amqp-failure.ts';
 import { LiveChannel } from './live-channel.ts';
@@ -11,8 +11,8 @@ const TRY_AGAIN_MS = 1_000;
 const MANY = 4;
 /** How long a consumer waits for messages that the queue had, since other workers may have taken them. */
 const ARRIVE_WITHIN_MS = 10;
-/** RabbitMQ 4 deletes a message of a quorum queue that has come back 20 times. */
-const MOST_RETURNS = 10;
+/** A quorum queue deletes a message that comes back too often. A policy may set any limit, and workers cannot ask for it. */
+const MOST_RETURNS = 1;
 
 /** A message that was taken from a queue. It is released by this very object, not by a copy. */
 export interface AmqpDelivery {
@@ -201,17 +201,17 @@ export class QueueTap {
     const delivery: AmqpDelivery = {
       queue: this.queue,
       text: textFromAmqp({ ...properties, body, headers }, { exchange, routingKey }),
-      isRedelivered: redelivered,
+      isRedelivered: redelivered || sentAnewHeader in headers,
     };
     this.#origins.set(delivery, { channel, message });
     return delivery;
   }
 
-  /** Sends the message anew, because the server would soon delete it. */
+  /** Sends the message anew, because the server may soon delete it. */
   #resend({ queue, text }: AmqpDelivery, origin: Origin): void {
     const priority = (origin.message.properties.priority as number | undefined) ?? 0;
     const sending = this.#options
-      .resend({ queue, priority, text })
+      .resend({ queue, priority, text: markedAsSentAnew(text) })
       .catch((): Fate => 'Unknown')
       .then((fate) => answer(origin, fate === 'Taken' ? 'ack' : 'nack'))
       .finally(() => this.#resending.delete(sending));

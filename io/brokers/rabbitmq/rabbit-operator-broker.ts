@@ -36,7 +36,7 @@ export interface RabbitOperatorBrokerOptions {
 }
 
 export interface RabbitOperatorBroker extends OperatorBroker {
-  readonly prepare: (wish: QueueWish) => Promise<void>;
+  readonly prepare: (wish: QueueWish) => Promise<string | undefined>;
 }
 
 const traits: BrokerTraits = {

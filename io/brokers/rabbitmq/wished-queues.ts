@@ -8,7 +8,7 @@ import type { SenderPorts } from './sure-sender.ts';
 const FULL_SECONDS = 15;
 
 export interface WishedQueuesPorts {
-  readonly transport: Pick<AmqpTransport, 'publish' | 'prepare'>;
+  readonly transport: Pick<AmqpTransport, 'publish' | 'prepare' | 'compare'>;
   /** The Redis of the books. */
   readonly client: Redis;
   readonly prefix: string;
@@ -29,13 +29,13 @@ export class WishedQueues implements SenderPorts {
     this.#keys = new BrokerKeys(prefix);
   }
 
-  /** Makes the queue of a TaskQueue. */
-  async make(wish: QueueWish): Promise<void> {
-    const { queue, type, maxPriority } = wish;
-    const { wishes } = this.#keys;
-    if (type === undefined && maxPriority === undefined) await answered(this.#client.hdel(wishes, queue));
-    else await answered(this.#client.hset(wishes, queue, JSON.stringify({ type, maxPriority })));
+  /** Makes the queue of a TaskQueue, and says how it differs from the wish. Without wishes, any queue will do. */
+  async make(wish: QueueWish): Promise<string | undefined> {
+    const { queue, ...wished } = wish;
+    const [{ wishes }, text] = [this.#keys, JSON.stringify(wished)];
+    await answered(text === '{}' ? this.#client.hdel(wishes, queue) : this.#client.hset(wishes, queue, text));
     await this.#transport.prepare(wish);
+    return text === '{}' ? undefined : this.#transport.compare(wish);
   }
 
   async prepare({ queue }: Pick<QueueWish, 'queue'>): Promise<void> {

@@ -78,7 +78,7 @@ if ARGV[3] == '1' and left >= 0 and held <= tonumber(ARGV[6]) then
   end
   local counts, order, known, unread, long = {}, {}, {}, ${othersRead}, ${longOthersRead}
   for _, tag in ipairs(redis.call('HKEYS', prefix .. 'unacked')) do
-    local owner = string.match(tag, '^arp:([^:]+:[^:]+):')
+    local owner = string.match(tag, '^arp:([^:]+:.+):%d+$')
     if owner then
       if not counts[owner] then order[#order + 1] = owner end
       counts[owner] = (counts[owner] or 0) + 1
@@ -87,7 +87,11 @@ if ARGV[3] == '1' and left >= 0 and held <= tonumber(ARGV[6]) then
       local isLong = redis.call('HSTRLEN', prefix .. 'unacked', tag) > ${longBytes}
       if isLong then long = long - 1 end
       local entry = (not isLong or long >= 0) and redis.call('HGET', prefix .. 'unacked', tag) or ''
-      local queue = string.match(string.sub(entry, -300), '"([^"]*)"%]%s*$')
+      local queue = string.match(string.sub(entry, -1300), '"([^"]*)"%]%s*$')
+      if queue and string.find(queue, '\\\\', 1, true) then
+        local isText, name = pcall(cjson.decode, '"' .. queue .. '"')
+        queue = isText and name
+      end
       if queue and not known[queue] then
         known[queue] = true
         others[#others + 1] = queue
@@ -96,7 +100,7 @@ if ARGV[3] == '1' and left >= 0 and held <= tonumber(ARGV[6]) then
   end
   taken = {}
   for _, owner in ipairs(order) do
-    local uid, n, queue = string.match(owner, '^(.*)%.(%d+):(.*)$')
+    local uid, n, queue = string.match(owner, '^([^:]*)%.(%d+):(.*)$')
     if uid then
       for _, item in ipairs({uid, n, queue, counts[owner]}) do taken[#taken + 1] = item end
     end

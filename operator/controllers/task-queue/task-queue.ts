@@ -11,7 +11,7 @@ import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { isLive, isOlder, routedQueueOf, wireNameOf } from '../../observed/routed-queue.ts';
 import { servingWorkers } from '../../observed/serving-workers.ts';
 import { unservedTaskQueues } from '../../observed/unserved-queues.ts';
-import { PreparedQueues } from './prepared-queues.ts';
+import { compareAgainMs, PreparedQueues } from './prepared-queues.ts';
 import { numbersOf } from './queue-numbers.ts';
 import { storeRules } from './queue-rules.ts';
 import { QueueStatusWriter } from './queue-status-writer.ts';
@@ -46,10 +46,9 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
           return undefined;
         }
         const stored = (await prepared.prepare(queue, deps)) ?? (await storeRules(queue, deps));
-        return requeueFor(
-          stored,
-          await writer.write(queue, statusOf(queue, { ...deps, facts, flows, stores }, stored)),
-        );
+        const difference = prepared.differenceOf(queue, deps);
+        const later = await writer.write(queue, statusOf(queue, { ...deps, facts, flows, stores }, stored, difference));
+        return requeueFor(stored, later ?? (difference === undefined ? undefined : { requeueAfterMs: compareAgainMs }));
       },
     },
     concurrency: 8,
@@ -77,6 +76,7 @@ function statusOf(
     readonly stores: ValueStoreWatch;
   },
   stored: ConnectionFailure | 'Stored' | undefined,
+  difference: string | undefined,
 ): TaskQueueStatus {
   const { connections, depths, facts, flows, nowMs } = deps;
   const { namespace, generation } = queue.metadata;
@@ -84,6 +84,7 @@ function statusOf(
   const verdict = judgeTaskQueueReady({
     ...factsOf(queue, connections.get(ref), deps),
     ...(stored === undefined || stored === 'Stored' ? {} : { connectionState: stored }),
+    ...defined({ difference }),
   });
   const queueName = wireNameOf(queue);
   const judgedAt = { generation, now: secondsTime(nowMs()) };

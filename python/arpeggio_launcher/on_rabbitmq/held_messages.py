@@ -13,12 +13,13 @@ import time
 from base64 import b64encode
 from collections import deque
 from enum import Enum
-from typing import Callable
+from typing import Any, Callable
 
 from kombu.message import Message
 
 from .. import shared_with_operator as shared
 from ..books_of_held_messages import Books
+from ..dead_letters import message_in
 from ..servers import REDIS_ERRORS
 
 # The tags of ended tasks, by the time until which a copy must not run. Only Celery workers use this key.
@@ -141,7 +142,7 @@ class HeldMessages:
         if message.book_tag.endswith(RELEASED):
             has_copy = hasattr(message, 'has_copy')
             if returns and not has_copy:
-                self._books.client.rpush(self._books.prefix + shared.SEND_AGAIN_KEY, message.entry)
+                self._books.client.rpush(self._books.prefix + shared.SEND_AGAIN_KEY, message_in(message.entry.decode()))
             return self.remove(message, LOST_ACK_SECONDS if has_copy and not returns else 0)
         done_seconds = self._done_seconds
         try:
@@ -156,6 +157,12 @@ class HeldMessages:
 def tag_of(message: Message) -> str:
     """Celery's retries have the same id, and are messages of their own."""
     return '{}.{}'.format(message.headers.get('id'), message.headers.get('retries') or 0)
+
+
+def sendable_headers(message: Message) -> dict[str, Any]:
+    """The headers that fit `message.body`, which kombu has decompressed if it could. RabbitMQ counts returns anew."""
+    stale = ('x-delivery-count', 'x-acquired-count', *([] if message.errors else ['compression']))
+    return {name: value for name, value in message.headers.items() if name not in stale}
 
 
 def entry_of(message: Message, queue: str) -> str:
@@ -174,7 +181,7 @@ def entry_of(message: Message, queue: str) -> str:
         'body': b64encode(body).decode(),
         'content-type': message.content_type,
         'content-encoding': message.content_encoding,
-        'headers': message.headers,
+        'headers': sendable_headers(message),
         'properties': properties,
     }
     return json.dumps([payload, '', queue], default=str)

@@ -6,8 +6,6 @@ dead letter. A task that was cancelled while its message waited does not run.
 
 from __future__ import annotations
 
-import json
-import time
 from dataclasses import dataclass
 from typing import Any, Callable, NoReturn
 
@@ -19,6 +17,7 @@ from celery.worker.worker import WorkController
 from .. import shared_with_operator as shared
 from ..attempts.stopping import Withdrawals
 from ..books_of_held_messages import Books
+from ..dead_letters import keep_dead_letter, message_in
 from ..intake import Intake
 from ..pod_status import log
 from ..servers import REDIS_ERRORS
@@ -103,11 +102,5 @@ class Admission:
 
     def _keep_dead_letter(self, request: Request, error: PoisonMessage) -> None:
         entry = self.books.entry_of(self.intake.tag_of(request)).decode()
-        if not entry:
-            return
-        # The first item of the entry, exactly as it was written.
-        text = entry[1 : json.JSONDecoder().raw_decode(entry, 1)[1]]
-        at = time.strftime('%Y-%m-%dT%H:%M:%S.000Z', time.gmtime())
-        key = self.books.prefix + shared.DEAD_LETTERS_KEY + self.intake.queue_of(request)
-        self.books.client.lpush(key, json.dumps({'reason': 'Poison', 'message': str(error), 'at': at, 'text': text}))
-        self.books.client.ltrim(key, 0, shared.MOST_DEAD_LETTERS - 1)
+        if entry:
+            keep_dead_letter(self.books, self.intake.queue_of(request), 'Poison', str(error), message_in(entry))

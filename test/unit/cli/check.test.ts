@@ -37,7 +37,7 @@ describe('what is wrong with a Workflow is told with its line, field, value and 
     ],
     ['task: load\nargs: 5', ['f.yaml:6:3: error: spec.args: must be a list; it is 5']],
     [
-      'chain:\n  - task: a\n  - group:\n      - task: "b c"',
+      'chain:\n  - task: a\n  - group:\n      - task: "b*"',
       ['f.yaml:8:11: error: spec.chain[1].group[0].task: is no task name'],
     ],
     ['task: a\nchain: []', ['error: spec: has task and chain side by side']],
@@ -111,7 +111,11 @@ describe('TaskQueues and WorkerPools', () => {
   test.each([
     ['TaskQueue', 'route: [a]', 'f.yaml:5:3: error: spec.route: unknown field; did you mean routes?'],
     ['TaskQueue', 'routes: a', 'f.yaml:5:3: error: spec.routes: must be a list; it is "a"'],
-    ['TaskQueue', 'routes: [a b]', 'error: spec.routes[0]: is neither the name of a task nor a glob: it may not hold'],
+    [
+      'TaskQueue',
+      'routes: ["a b "]',
+      'error: spec.routes[0]: is neither the name of a task nor a glob: it may not have',
+    ],
     ['TaskQueue', 'routes: [a, b, a]', 'error: spec.routes[2]: stands here a second time, as in spec.routes[0]; take'],
     ['TaskQueue', 'image: x', 'error: spec.image: unknown field; known here are connection, queueName, queueType'],
     ['WorkerPool', 'queues: []\nimage: x', 'error: spec.queues: its entries must be 1 or more'],

@@ -22,6 +22,8 @@ describe('the URL of a RabbitMQ', () => {
       },
     },
     { why: 'TLS on its own port', text: 'amqps://rabbit/a', want: { ...plain, tls: true, port: 5671, vhost: 'a' } },
+    { why: 'the name of a client as scheme', text: 'pyamqp://rabbit//', want: plain },
+    { why: 'a check of the server', text: 'amqps://rabbit:5672?ssl_cert_reqs=required', want: { ...plain, tls: true } },
     { why: 'the line feed that echo leaves', text: 'amqp://rabbit\n', want: plain },
     { why: 'an address of IPv6', text: 'amqp://[2001:db8::1]', want: { ...plain, host: '2001:db8::1' } },
     {
@@ -35,7 +37,8 @@ describe('the URL of a RabbitMQ', () => {
 
   test.each([
     { text: 'rabbit:5672', says: 'is not a URL; write amqp://user:password@host:5672/vhost' },
-    { text: 'pyamqp://rabbit', says: 'has the scheme pyamqp; write amqp://, or amqps:// for TLS' },
+    { text: 'sqs://rabbit', says: 'has the scheme sqs; write amqp://, or amqps:// for TLS' },
+    { text: 'amqps://rabbit?ssl_cert_reqs=CERT_NONE', says: 'does not check the server' },
     { text: 'amqp://a;amqp://b', says: 'names several servers' },
     { text: 'amqp://u:s3cret@a:5672;amqp://u:s3cret@b:5672', says: 'names several servers' },
     { text: 'amqp://a,b', says: 'names several servers' },

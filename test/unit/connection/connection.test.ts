@@ -19,6 +19,14 @@ describe('the URL of a Redis', () => {
     { why: 'special characters as %xx', text: 'redis://:a%40b%2Fc%25@redis', want: { ...plain, password: 'a@b/c%' } },
     { why: 'an address of IPv6', text: 'redis://[2001:db8::1]:6379', want: { ...plain, host: '2001:db8::1' } },
     { why: 'the line feed that echo leaves', text: 'redis://redis\n', want: plain },
+    {
+      why: 'what Celery demands for TLS',
+      text: 'rediss://redis/0?ssl_cert_reqs=required',
+      want: { ...plain, tls: true },
+    },
+    { why: 'its other spelling', text: 'rediss://redis?ssl_cert_reqs=CERT_REQUIRED', want: { ...plain, tls: true } },
+    { why: 'two slashes at the end', text: 'redis://redis:6379//', want: plain },
+    { why: 'a slash after the database', text: 'redis://redis/3/', want: { ...plain, db: 3 } },
     { why: 'capitals in the host', text: 'redis://Redis', want: plain },
   ])('$why', ({ text, want }) => {
     expect(parseRedisAddress(text)).toEqual({ ok: true, value: want });
@@ -33,7 +41,12 @@ describe('the URL of a Redis', () => {
     { text: 'redis://a,b,c:6379/x', says: 'has a path that is no database number from 0 to 1023' },
     { text: 'redis://redis/1024', says: 'has a path that is no database number' },
     { text: 'redis://redis/0/1', says: 'has a path that is no database number' },
-    { text: 'rediss://redis/0?ssl_cert_reqs=none', says: 'has options behind ? or #' },
+    { text: 'rediss://redis/0?ssl_cert_reqs=none', says: 'does not check the server; remove it, and put the' },
+    { text: 'rediss://redis/0?ssl_cert_reqs=required&ssl_check_hostname=false', says: 'does not check the server' },
+    { text: 'rediss://redis/0?ssl_ca_certs=/ca.pem', says: 'into the key ca.crt' },
+    { text: 'rediss://redis/0?ssl_certfile=/me.pem', says: 'has an ssl_ option that is not taken' },
+    { text: 'redis://redis/0?ssl_cert_reqs=required', says: 'its scheme has no TLS; write rediss://' },
+    { text: 'rediss://redis/0?db=3', says: 'has options behind ? or #' },
     { text: 'redis://redis#x', says: 'has options behind ? or #' },
     { text: 'redis://:100%@redis', says: 'write a percent sign as %25' },
     { text: 'redis://:a/b@redis', says: 'is not a URL' },

@@ -255,7 +255,7 @@ describe('what has no counterpart', () => {
       text: '{"task": "a", "args": [1180591620717411303424]}',
       says: 'canvas.args holds an integer of more than 64 bits',
     },
-    { text: '{"task": "a b"}', says: 'spec.task: is no task name' },
+    { text: '{"task": "a*"}', says: 'spec.task: is no task name' },
     {
       text: JSON.stringify(times(17, () => 0).reduce((inner: object) => group([inner]), sig('a'))),
       says: 'levels deep; flatten the canvas',

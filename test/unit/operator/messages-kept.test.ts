@@ -33,6 +33,15 @@ test.each([
     reason: 'QueueExpires',
     says: 'is deleted with its messages when no worker asks for them for 5 ms',
   },
+  {
+    args: quorum,
+    policy: { 'delivery-limit': 3 },
+    reason: 'LowDeliveryLimit',
+    says: '(delivery-limit of policy lim): raise it there to 10 or more',
+  },
+  { args: quorum, policy: { 'delivery-limit': 10 }, reason: 'Kept', says: 'keeps' },
+  { args: { ...quorum, 'x-delivery-limit': -1 }, policy: {}, reason: 'Kept', says: 'keeps' },
+  { args: {}, policy: { 'delivery-limit': 3 }, reason: 'Kept', says: 'keeps' },
 ])('with the arguments $args and the policy $policy: $reason', ({ args, policy, reason, says }) => {
   const facts = factsOf({ arguments: args, policySettings: policy, policy: 'lim' });
   const verdict = judgeMessagesKept('jobs', { state: 'Known', facts }, mq);

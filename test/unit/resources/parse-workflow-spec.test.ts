@@ -80,9 +80,9 @@ describe('a spec that cannot', () => {
       says: 'spec.chord.body: must be an object, but is a list',
     },
     {
-      why: 'a task of two words',
-      spec: { task: 'a b' },
-      says: 'spec.task: is no task name: it may not hold blanks or any of * ? [ ]',
+      why: 'a task that ends with a blank',
+      spec: { task: 'a b ' },
+      says: 'spec.task: is no task name: it may not hold any of * ? [ ], or blanks at its ends',
     },
     { why: 'a task that is a number', spec: { task: 5 }, says: 'spec.task: must be text' },
     {

@@ -95,8 +95,8 @@ spec:
                   minLength: 1
                   maxLength: 255
                   x-kubernetes-validations:
-                    - rule: self.matches(r"^[^\s*?[\]]+$")
-                      message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                    - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                      message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                   nullable: true
                 args:
                   maxItems: 1000
@@ -257,8 +257,8 @@ spec:
                         maxLength: 255
                         description: The task's name, exactly as the workers registered it.
                         x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+$")
-                            message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                       args:
                         maxItems: 1000
                         type: array
@@ -413,8 +413,8 @@ spec:
                         maxLength: 255
                         description: The task's name, exactly as the workers registered it.
                         x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+$")
-                            message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                       args:
                         maxItems: 1000
                         type: array
@@ -589,8 +589,8 @@ spec:
                         minLength: 1
                         maxLength: 255
                         x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+$")
-                            message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                         nullable: true
                         description: The name of a single task. See kubectl explain workflow.spec.task.
                       args:
@@ -741,7 +741,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -866,7 +866,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -1007,7 +1007,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -1155,7 +1155,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -1306,7 +1306,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -1449,7 +1449,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -1582,8 +1582,8 @@ spec:
                             minLength: 1
                             maxLength: 255
                             x-kubernetes-validations:
-                              - rule: self.matches(r"^[^\s*?[\]]+$")
-                                message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                              - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                                message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                             nullable: true
                           args:
                             maxItems: 1000
@@ -1748,7 +1748,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -1901,7 +1901,7 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 255
-                        pattern: ^[^\s*?[\]]+$
+                        pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                         description: The name of a single task. See kubectl explain workflow.spec.task.
                       args:
                         maxItems: 1000
@@ -2035,7 +2035,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -2160,7 +2160,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -2301,7 +2301,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -2448,7 +2448,7 @@ spec:
                               type: string
                               minLength: 1
                               maxLength: 255
-                              pattern: ^[^\s*?[\]]+$
+                              pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             args:
                               maxItems: 1000
                               type: array
@@ -2598,7 +2598,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -2741,7 +2741,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -2872,7 +2872,7 @@ spec:
                             type: string
                             minLength: 1
                             maxLength: 255
-                            pattern: ^[^\s*?[\]]+$
+                            pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             nullable: true
                           args:
                             maxItems: 1000
@@ -3021,7 +3021,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -3184,7 +3184,7 @@ spec:
                             type: string
                             minLength: 1
                             maxLength: 255
-                            pattern: ^[^\s*?[\]]+$
+                            pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                             description: The name of a single task. See kubectl explain workflow.spec.task.
                           args:
                             maxItems: 1000
@@ -3318,7 +3318,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -3443,7 +3443,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -3584,7 +3584,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -3731,7 +3731,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -3881,7 +3881,7 @@ spec:
                                       type: string
                                       minLength: 1
                                       maxLength: 255
-                                      pattern: ^[^\s*?[\]]+$
+                                      pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                     args:
                                       maxItems: 1000
                                       type: array
@@ -4024,7 +4024,7 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 255
-                                    pattern: ^[^\s*?[\]]+$
+                                    pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                   args:
                                     maxItems: 1000
                                     type: array
@@ -4155,7 +4155,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 nullable: true
                               args:
                                 maxItems: 1000
@@ -4304,7 +4304,7 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 255
-                                    pattern: ^[^\s*?[\]]+$
+                                    pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                   args:
                                     maxItems: 1000
                                     type: array
@@ -4463,8 +4463,8 @@ spec:
                           minLength: 1
                           maxLength: 255
                           x-kubernetes-validations:
-                            - rule: self.matches(r"^[^\s*?[\]]+$")
-                              message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                            - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                              message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                           nullable: true
                           description: The name of a single task. See kubectl explain workflow.spec.task.
                         args:
@@ -4615,7 +4615,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -4740,7 +4740,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -4881,7 +4881,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -5029,7 +5029,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -5180,7 +5180,7 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 255
-                                    pattern: ^[^\s*?[\]]+$
+                                    pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                   args:
                                     maxItems: 1000
                                     type: array
@@ -5323,7 +5323,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -5456,8 +5456,8 @@ spec:
                               minLength: 1
                               maxLength: 255
                               x-kubernetes-validations:
-                                - rule: self.matches(r"^[^\s*?[\]]+$")
-                                  message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                                - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                                  message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                               nullable: true
                             args:
                               maxItems: 1000
@@ -5622,7 +5622,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -5758,8 +5758,8 @@ spec:
                       minLength: 1
                       maxLength: 255
                       x-kubernetes-validations:
-                        - rule: self.matches(r"^[^\s*?[\]]+$")
-                          message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                        - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                          message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                       nullable: true
                     args:
                       description: 'Positional arguments after the item: any JSON.'
@@ -5945,8 +5945,8 @@ spec:
                           minLength: 1
                           maxLength: 255
                           x-kubernetes-validations:
-                            - rule: self.matches(r"^[^\s*?[\]]+$")
-                              message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                            - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                              message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                           nullable: true
                           description: The name of a single task. See kubectl explain workflow.spec.task.
                         args:
@@ -6097,7 +6097,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -6222,7 +6222,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -6363,7 +6363,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -6511,7 +6511,7 @@ spec:
                                 type: string
                                 minLength: 1
                                 maxLength: 255
-                                pattern: ^[^\s*?[\]]+$
+                                pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                               args:
                                 maxItems: 1000
                                 type: array
@@ -6662,7 +6662,7 @@ spec:
                                     type: string
                                     minLength: 1
                                     maxLength: 255
-                                    pattern: ^[^\s*?[\]]+$
+                                    pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                   args:
                                     maxItems: 1000
                                     type: array
@@ -6805,7 +6805,7 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 255
-                                  pattern: ^[^\s*?[\]]+$
+                                  pattern: ^[^\s*?[\]]+( +[^\s*?[\]]+)*$
                                 args:
                                   maxItems: 1000
                                   type: array
@@ -6956,8 +6956,8 @@ spec:
                         maxLength: 255
                         description: The task's name, exactly as the workers registered it.
                         x-kubernetes-validations:
-                          - rule: self.matches(r"^[^\s*?[\]]+$")
-                            message: 'is no task name: it may not hold blanks or any of * ? [ ]'
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
                       args:
                         maxItems: 1000
                         type: array

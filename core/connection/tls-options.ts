@@ -1,0 +1,28 @@
+/**
+ * Options of Celery's URLs that ask for what a connection with TLS does anyway, with the values that mean that. To a
+ * client, Python's `optional` is the same as `required`.
+ */
+const asAlways: Readonly<Record<string, RegExp>> = {
+  ssl_cert_reqs: /^(cert_)?(required|optional)$/i,
+  ssl_check_hostname: /^true$/i,
+};
+
+export function isTlsOption(name: string): boolean {
+  return name.startsWith('ssl_');
+}
+
+/**
+ * Why the `ssl_` options of a URL cannot be followed, as a sentence without a subject. Undefined if they change nothing.
+ * `tlsScheme` is the scheme that the URL needs for them.
+ */
+export function refusalOfTlsOptions(url: URL, tlsScheme: string): string | undefined {
+  const options = [...url.searchParams].filter(([name]) => isTlsOption(name));
+  if (options.length === 0) return undefined;
+  if (url.protocol !== `${tlsScheme}:`) return `has options for TLS, and its scheme has no TLS; write ${tlsScheme}://`;
+  const [name] = options.find(([each, value]) => asAlways[each]?.test(value) !== true) ?? [];
+  if (name === undefined) return undefined;
+  const trust = 'put the certificate of its authority into the key ca.crt';
+  if (name in asAlways) return `has ${name} with a value that does not check the server; remove it, and ${trust}`;
+  if (name === 'ssl_ca_certs') return `has ssl_ca_certs, a file that the operator cannot read; remove it, and ${trust}`;
+  return 'has an ssl_ option that is not taken; only ssl_cert_reqs=required and ssl_check_hostname=true are';
+}

@@ -1,0 +1,47 @@
+import { z } from 'zod';
+
+const name = () => z.string().max(255);
+const amount = (least = 0) => z.int().min(least);
+const ownField = (field: string) => `has a field of its own: write ${field} in spec`;
+const isRefused = (): boolean => false;
+
+/** The arguments that RabbitMQ compares have their types here, so that a mistake is refused at once. */
+const knownArguments = z.object({
+  'x-dead-letter-exchange': name()
+    .exactOptional()
+    .describe('The exchange that gets the messages that expire, are rejected or do not fit.'),
+  'x-dead-letter-routing-key': name()
+    .exactOptional()
+    .describe('The routing key of these messages. The default is their own.'),
+  'x-message-ttl': amount().exactOptional().describe('After so many milliseconds a waiting message is dropped.'),
+  'x-expires': amount(1).exactOptional().describe('After so many milliseconds without use the queue is deleted.'),
+  'x-max-length': amount().exactOptional().describe('The most waiting messages.'),
+  'x-max-length-bytes': amount().exactOptional().describe('The most bytes of waiting messages.'),
+  'x-overflow': z
+    .enum(['drop-head', 'reject-publish', 'reject-publish-dlx'])
+    .exactOptional()
+    .describe('Whether a full queue drops its oldest message or refuses the new one.'),
+  'x-delivery-limit': amount(-1)
+    .exactOptional()
+    .describe('Only for quorum queues: how often a message may come back before it is dropped. -1: no limit.'),
+  'x-single-active-consumer': z.boolean().exactOptional().describe('If true, only one worker at a time gets messages.'),
+  'x-queue-type': name().refine(isRefused, ownField('queueType')).exactOptional().describe('Refused: write queueType.'),
+  'x-max-priority': z
+    .int()
+    .refine(isRefused, ownField('maxPriority'))
+    .exactOptional()
+    .describe('Refused: write maxPriority.'),
+});
+
+/** The arguments with which a queue of RabbitMQ is declared, under RabbitMQ's own names. */
+export const queueArgumentsSchema = knownArguments
+  .catchall(z.unknown().meta({ 'x-kubernetes-preserve-unknown-fields': true }))
+  .meta({
+    'x-kubernetes-validations': [
+      { rule: '!has(self.x__dash__queue__dash__type)', message: `x-queue-type ${ownField('queueType')}` },
+      { rule: '!has(self.x__dash__max__dash__priority)', message: `x-max-priority ${ownField('maxPriority')}` },
+    ],
+  })
+  .describe(
+    'Only for RabbitMQ: further arguments of the queue, if the operator has to create it. Write them as in queue_arguments of the Celery application, which must declare the same. Arguments that are not listed here are passed on unchecked.',
+  );

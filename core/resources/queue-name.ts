@@ -1,0 +1,22 @@
+import { z } from 'zod';
+
+/**
+ * Commas separate the queues of a worker, and a `-` at the front would begin one of its options. Kubernetes expands `$`
+ * in a pod's variables. `*` and `?` are wildcards. Scripts in Redis find the name in JSON by its quotes.
+ */
+const refused = String.raw`\x00-\x20\x7f,*?$"\\`;
+const shape = new RegExp(`^[^${refused}-]( *[^${refused}])*$`);
+
+/** On Redis a queue is a key, beside those of Arpeggio and kombu. */
+const ownKey = /^(arp|unacked|unacked_index|unacked_mutex):/;
+const isOwnKey = 'begins like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:); choose another';
+
+/** The name of a queue in the broker. */
+export const queueName = () =>
+  z
+    .string()
+    .min(1)
+    .max(200)
+    .regex(shape, 'is no name of a queue: it may not hold any of , * ? $ " \\, blanks at its ends, or - at the front')
+    .refine((name) => !ownKey.test(name), isOwnKey)
+    .meta({ 'x-kubernetes-validations': [{ rule: `!self.matches('${ownKey.source}')`, message: isOwnKey }] });

@@ -1,0 +1,23 @@
+"""Keeps a message that will never run, in the format of `io/brokers/redis/dead-letters.ts`."""
+
+from __future__ import annotations
+
+import json
+import time
+
+from . import shared_with_operator as shared
+from .books_of_held_messages import Books
+
+
+def keep_dead_letter(books: Books, queue: str, reason: str, why: str, text: str) -> None:
+    """`text` is the message as it would be in a Redis list."""
+    at = time.strftime('%Y-%m-%dT%H:%M:%S.000Z', time.gmtime())
+    key = books.prefix + shared.DEAD_LETTERS_KEY + queue
+    with books.client.pipeline() as pipe:
+        pipe.lpush(key, json.dumps({'reason': reason, 'message': why, 'at': at, 'text': text}))
+        pipe.ltrim(key, 0, shared.MOST_DEAD_LETTERS - 1).execute()
+
+
+def message_in(entry: str) -> str:
+    """The first item of an entry of the books, exactly as it was written."""
+    return entry[1 : json.JSONDecoder().raw_decode(entry, 1)[1]]

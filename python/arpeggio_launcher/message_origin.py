@@ -1,0 +1,26 @@
+"""Notes in each message the queue from which it came. Its routing key need not be the name of that queue."""
+
+from __future__ import annotations
+
+from typing import Any, Callable
+
+from kombu import Queue
+from kombu.message import Message
+
+ORIGIN = 'arpeggio_queue'
+
+
+def note_origin(
+    consume: Callable[..., Any], queue: Queue, consumer_tag: str = '', callback: Any = None, *args: Any, **kwargs: Any
+) -> Any:
+    def deliver(message: Any) -> Any:
+        # A copy: on Redis the original is part of the message's text.
+        message.delivery_info = {**(message.delivery_info or {}), ORIGIN: queue.name}
+        return callback(message)
+
+    return consume(queue, consumer_tag, callback and deliver, *args, **kwargs)
+
+
+def origin_of(message: Message) -> str:
+    queue: str = message.delivery_info[ORIGIN]
+    return queue

@@ -1,0 +1,40 @@
+"""Leaves a message in Redis that RabbitMQ does not take now. The operator sends it later."""
+
+from __future__ import annotations
+
+import json
+from base64 import b64encode
+from typing import Any
+
+from kombu import compression, serialization
+from kombu.utils.encoding import ensure_bytes
+
+from ..books_of_held_messages import Books
+from ..shared_with_operator import SEND_AGAIN_KEY
+
+
+def leave_for_operator(books: Books, body: object, options: dict[str, Any]) -> bool:
+    """`options` are those of `Producer.publish`. False for an exchange: the operator sends only to queues."""
+    if getattr(options.get('exchange'), 'name', options.get('exchange')):
+        return False
+    headers = dict(options.get('headers') or {})
+    content_type, content_encoding, content = serialization.dumps(body, options.get('serializer'))
+    if options.get('compression'):
+        content, headers['compression'] = compression.compress(content, options['compression'])
+    properties = {
+        'correlation_id': options.get('correlation_id'),
+        'reply_to': options.get('reply_to'),
+        'priority': options.get('priority') or 0,
+        'delivery_mode': 2,
+        'body_encoding': 'base64',
+        'delivery_info': {'exchange': '', 'routing_key': options['routing_key']},
+    }
+    message = {
+        'body': b64encode(ensure_bytes(content)).decode(),
+        'content-type': content_type,
+        'content-encoding': content_encoding,
+        'headers': headers,
+        'properties': properties,
+    }
+    books.client.rpush(books.prefix + SEND_AGAIN_KEY, json.dumps(message, default=str))
+    return True

@@ -1,0 +1,55 @@
+"""Returns a message to a quorum queue as a new one if it has come back before.
+
+Such a queue deletes a message that comes back more often than its delivery limit allows. A policy may set any limit,
+and a worker cannot ask for it. The same as in `io/brokers/rabbitmq/queue-tap.ts`.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Callable
+
+from kombu import Producer
+from kombu.message import Message
+
+from ..message_origin import origin_of
+from ..pod_status import log
+from ..shared_with_operator import SENT_ANEW_HEADER
+from .held_messages import sendable_headers
+
+CONFIRM_SECONDS = 5
+PROPERTIES = ('correlation_id', 'reply_to', 'priority')
+
+
+def return_or_send_anew(reject: Callable[..., None], message: Message, requeue: bool = False) -> None:
+    # Without its connection, RabbitMQ has returned the message already.
+    if not (requeue and message.headers.get('x-delivery-count') and message.channel.connection):
+        return reject(message, requeue)
+    try:
+        _send_copy(message)
+    except Exception as error:
+        log(f'a message could not be sent anew, and goes back to its queue: {error!r}')
+        return reject(message, requeue)
+    Message.ack(message)  # The method of the base class, which is not replaced.
+    return None
+
+
+def note_sent_anew(make: Callable[..., None], message: Message, *args: Any, **kwargs: Any) -> None:
+    """Such a message may be the copy of one that another worker runs, like one that RabbitMQ has returned."""
+    make(message, *args, **kwargs)
+    if message.headers.pop(SENT_ANEW_HEADER, None):
+        message.delivery_info['redelivered'] = True
+
+
+def _send_copy(message: Message) -> None:
+    # While the worker's own connection waited for the confirmation, it would deliver further messages.
+    with message.channel.connection.client.clone() as connection:
+        connection.ensure_connection(max_retries=0)
+        Producer(connection).publish(
+            message.body,
+            routing_key=origin_of(message),
+            content_type=message.content_type,
+            content_encoding=message.content_encoding,
+            headers={**sendable_headers(message), SENT_ANEW_HEADER: True},
+            timeout=CONFIRM_SECONDS,
+            **{name: message.properties[name] for name in PROPERTIES if message.properties.get(name) is not None},
+        )

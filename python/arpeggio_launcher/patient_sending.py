@@ -1,0 +1,127 @@
+"""Lets the tasks that this worker sends outlast a broker that is away: next steps, chord bodies, callbacks, retries.
+
+Celery gives up after some attempts, and then fails the task that has just succeeded. Here the sender waits as long as
+it takes. With RabbitMQ it soon leaves the message in Redis instead, and the operator sends it
+(`io/brokers/rabbitmq/send-back.ts`). So the task ends, and neither its time limit nor the end of its pod loses the
+message.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import time
+from typing import Any, Callable
+
+from amqp.exceptions import MessageNacked, NotFound
+from kombu import Producer
+from kombu.exceptions import OperationalError
+from redis.exceptions import DataError, NoPermissionError
+
+from .books_of_held_messages import Books
+from .on_rabbitmq.left_messages import leave_for_operator
+from .pod_status import log
+from .servers import REDIS_ERRORS
+
+# The operator looks for messages twice a minute, so the worker itself is quicker after a short interruption.
+LEAVE_AFTER_SECONDS = 10
+# For so long after a message was left, the next ones for its queue follow without an attempt. A group has many.
+FOLLOW_SECONDS = 5
+PAUSE_STEP_SECONDS = 0.2
+LONGEST_PAUSE_SECONDS = 2
+
+
+class PatientSending:
+    def __init__(self, books: Books, is_rabbitmq: bool, leave_after_seconds: float | None) -> None:
+        self._books = books
+        self._leave_after_seconds = (leave_after_seconds or LEAVE_AFTER_SECONDS) if is_rabbitmq else math.inf
+        # By queue, when RabbitMQ last failed to take a message that was then left. A success removes the entry.
+        self._left_at: dict[str, float] = {}
+
+    def make_sender(self, create_sender: Callable[..., Any], *args: Any) -> Callable[..., Any]:
+        send = create_sender(*args)
+
+        def send_patiently(producer: Producer, *args: Any, **options: Any) -> Any:
+            # A call that says by itself how long to try gets what it asks for.
+            is_own = options.get('retry') is False or options.get('retry_policy')
+            return send(producer if is_own else _PatientProducer(producer, self), *args, **options)
+
+        return send_patiently
+
+    def publish(self, producer: Producer, body: object, options: dict[str, Any]) -> Any:
+        queue, began = options.get('routing_key') or '', time.monotonic()
+        if began - self._left_at.get(queue, -math.inf) < FOLLOW_SECONDS and self._leave(body, options):
+            return None
+        pause = 0.0
+        while True:
+            try:
+                sent = _publish_once(producer, body, options)
+            except Exception as error:
+                if not _may_pass(error, producer):
+                    raise
+                _disconnect(producer)
+                is_late = queue in self._left_at or time.monotonic() - began >= self._leave_after_seconds
+                if is_late and self._leave(body, options):
+                    self._left_at[queue] = time.monotonic()
+                    log(f'a task for {queue} waits in Redis until RabbitMQ takes it: {error!r}')
+                    return None
+                if pause == PAUSE_STEP_SECONDS:  # Once, and not for a pooled connection that had only gone stale.
+                    log(f'a task for {queue} waits until the broker takes it: {error!r}')
+            else:
+                self._left_at.pop(queue, None)
+                return sent
+            time.sleep(pause)
+            pause = min(pause + PAUSE_STEP_SECONDS, LONGEST_PAUSE_SECONDS)
+
+    def _leave(self, body: object, options: dict[str, Any]) -> bool:
+        try:
+            return leave_for_operator(self._books, body, options)
+        except REDIS_ERRORS:
+            return False
+
+
+class _PatientProducer:
+    """Stands in for the producer while Celery sends one task. A second message is the event `task-sent`."""
+
+    def __init__(self, producer: Producer, sending: PatientSending) -> None:
+        self._producer = producer
+        self._sending = sending
+        self._has_sent = False
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._producer, name)
+
+    def publish(self, body: object, **options: Any) -> Any:
+        if self._has_sent:
+            return _publish_once(self._producer, body, options)  # Celery keeps an event that it cannot send.
+        self._has_sent = True
+        return self._sending.publish(self._producer, body, options)
+
+
+def _publish_once(producer: Producer, body: object, options: dict[str, Any]) -> Any:
+    producer.connection.ensure_connection(max_retries=0)
+    return producer.publish(body, **{**options, 'retry': False, 'retry_policy': {}})
+
+
+def _may_pass(error: Exception, producer: Producer) -> bool:
+    """Whether the same message may be taken later: the broker is away, has no room, or lacks the node of the queue."""
+    if isinstance(error, (DataError, NoPermissionError)) or 'WRONGTYPE' in str(error):
+        return False
+    if isinstance(error, NotFound):
+        return 'is down' in str(error)
+    connection = producer.connection
+    passing = (
+        OperationalError,
+        MessageNacked,
+        *connection.connection_errors,
+        *connection.recoverable_connection_errors,
+    )
+    return isinstance(error, passing)
+
+
+def _disconnect(producer: Producer) -> None:
+    """The next attempt makes a new connection and a new channel."""
+    connection = producer.connection
+    with contextlib.suppress(Exception):
+        connection.collect()
+    producer.revive(connection)

@@ -1,0 +1,129 @@
+"""Looks at each message before Celery does, which would drop an unreadable one, or end with an exception.
+
+As in `worker-image/runtime/unreadable-message.ts`, such a message is kept as a dead letter. If its task id can be read,
+a FAILURE is stored under that id, so that nobody waits for the result in vain.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import time
+from typing import Any, Callable
+
+from celery import Celery, signals
+from celery.worker.consumer import Consumer
+from kombu.exceptions import DecodeError
+from kombu.message import Message
+from kombu.transport.redis import Channel
+from kombu.utils.encoding import bytes_to_str
+from kombu.utils.json import dumps
+
+from ..books_of_held_messages import Books
+from ..dead_letters import keep_dead_letter, message_in
+from ..intake import is_shutting_down
+from ..message_origin import origin_of
+from ..on_rabbitmq.held_messages import entry_of
+from ..pod_status import log
+from ..servers import REDIS_ERRORS
+from .faults import Fault, fault_in, fault_in_envelope
+
+# The same as `messageId` in `io/brokers/message-text.ts`.
+ID_PATTERNS = [re.compile(rf'"{name}":\s*"([^"\\]+)"') for name in ('id', 'correlation_id')]
+# Celery acknowledges these messages and rejects the others, so that a dead-letter exchange gets them.
+UNDECODED = ('MalformedBody', 'UnsupportedCompression')
+
+
+class Screening:
+    _app: Celery = None
+
+    def __init__(self, books: Books) -> None:
+        self._books = books
+
+    def screen_messages(
+        self, create_handler: Callable[..., Any], consumer: Consumer, *args: Any, **kwargs: Any
+    ) -> Callable[[Message], Any]:
+        self._app = consumer.app
+        handle = create_handler(consumer, *args, **kwargs)
+
+        def handle_readable(message: Message) -> Any:
+            fault = fault_in(message)
+            return self._drop(consumer, message, fault) if fault else handle(message)
+
+        return handle_readable
+
+    def drop_undecoded(
+        self, on_decode_error: Callable[..., None], consumer: Consumer, message: Message, error: Exception
+    ) -> None:
+        """kombu calls this instead of the handler if it cannot decompress the body."""
+        fault = fault_in(message)
+        return self._drop(consumer, message, fault) if fault else on_decode_error(consumer, message, error)
+
+    def screen_list_item(self, read: Callable[..., Any], channel: Channel, **options: Any) -> Any:
+        """To kombu it looks as if Redis had answered that the queues are empty."""
+        # Only the channel for tasks has a prefetch count.
+        if not channel.qos.prefetch_count:
+            return read(channel, **options)
+        client = channel.client
+        parse = client.parse_response
+
+        def parse_readable(*args: Any, **kwargs: Any) -> Any:
+            del client.parse_response  # Only the first answer is the item.
+            answer = parse(*args, **kwargs)
+            fault = fault_in_envelope(answer[1]) if answer else None
+            if not fault:
+                return answer
+            name, text = bytes_to_str(answer[0]), answer[1]
+            queue = name if name in channel.active_queues else name.rsplit(channel.sep, 1)[0]
+            self._keep(queue, fault, text if isinstance(text, str) else text.decode(errors='replace'))
+            return None
+
+        client.parse_response = parse_readable
+        try:
+            return read(channel, **options)
+        finally:
+            vars(client).pop('parse_response', None)
+
+    def _drop(self, consumer: Consumer, message: Message, fault: Fault) -> None:
+        queue = origin_of(message)
+        text = dumps(message._raw) if hasattr(message, '_raw') else message_in(entry_of(message, queue))
+        if not self._keep(queue, fault, text):
+            return  # Without an acknowledgement the message comes again.
+        if fault.reason in UNDECODED:
+            message.ack()
+        else:
+            message.reject()
+            signals.task_rejected.send(sender=consumer, message=message, exc=DecodeError(fault.why))
+
+    def _keep(self, queue: str, fault: Fault, text: str) -> bool:
+        """Waits for Redis, without which no task can begin either. False if the worker shuts down before."""
+        while True:
+            try:
+                keep_dead_letter(self._books, queue, fault.reason, fault.why, text)
+                break
+            except REDIS_ERRORS as error:
+                log(f'an unreadable message of {queue} cannot be kept as a dead letter now: {error}')
+                if is_shutting_down():
+                    return False
+                time.sleep(1)
+        log(f'a message of {queue} is kept as a dead letter ({fault.reason}): {fault.why}')
+        self._store_failure(text, fault)
+        return True
+
+    def _store_failure(self, text: str, fault: Fault) -> None:
+        task_id = _task_id_in(text)
+        try:
+            if task_id:
+                self._app.backend.mark_as_failure(task_id, DecodeError(fault.why))
+        except Exception as error:
+            log(f'the failure of the unreadable task {task_id} could not be stored: {error!r}')
+
+
+def _task_id_in(text: str) -> str | None:
+    try:
+        task_id = json.loads(text)['headers']['id']
+    except (ValueError, LookupError, TypeError, RecursionError):
+        task_id = None
+    if isinstance(task_id, str):
+        return task_id
+    return next((found[1] for found in (each.search(text) for each in ID_PATTERNS) if found), None)
