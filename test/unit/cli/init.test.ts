@@ -84,7 +84,7 @@ describe('what init prints', () => {
     const mail = queue('mail', { arguments: { 'x-max-priority': 5, 'x-dead-letter-exchange': 'failed' } });
     const { specs } = printed({ queues: [mail, queue('morgue', { exchanges: ['failed'] }), queue('site')] });
     expect(specs).toMatchObject({
-      mail: { maxPriority: 5 },
+      mail: { maxPriority: 5, queueArguments: { 'x-dead-letter-exchange': 'failed' } },
       morgue: {},
       shop: { queues: ['mail', 'default'] },
     });
