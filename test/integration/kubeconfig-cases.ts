@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { dump } from 'js-yaml';
 import type { Mocks, Seen } from './kubeconfig-mocks.ts';
 
 export interface Case {
@@ -102,6 +103,11 @@ export function casesFor({ ports }: Mocks, pki: string): readonly Case[] {
     row('a field of the wrong type stops all', { files: { config: { ...dev, contexts: 'dev' } } }, 'config: contexts:'),
     row('a name twice in one file is refused', { files: { config: { ...dev, users: [...dev.users, ...dev.users] } } }, '"dev" is there twice'),
     row('a current context must exist', { ...both, files: { dev: { ...dev, 'current-context': 'gone' }, prod } }, 'no context gone; there are dev, prod'),
+    row('a file may be in UTF-16', { files: { config: Buffer.from(`\ufeff${dump(dev)}`, 'utf16le') } }, inDev),
+    row('a value may be marked as binary', { files: { config: dump(dev).replace('token: of-dev', `token: !!binary ${btoa('of-dev')}`) } }, inDev),
+    row('an extension may hold a timestamp', { files: { config: `${dump(dev)}extensions: [{name: a, extension: {at: !!timestamp 2026-01-01}}]` } }, inDev),
+    row('a helper may answer in YAML', withHelper({}, `#!/bin/sh\necho '${dump({ kind: 'ExecCredential', apiVersion: v1, status: { token: 'fresh' } })}'`), fresh),
+    row('the URL may hold an account', { files: { config: config('dev', { server: at(ports.dev, 'ann:p%40ss@127.0.0.1') }, ann) } }, { authorization: `Basic ${btoa('ann:p@ss')}` }),
     row('a broken entry that is not used does no harm', { ...both, files: { dev, prod: config('prod', { 'proxy-url': 'ftp://x' }, { exec: {} }) } }, inDev),
 
     row('--kubeconfig replaces the list', { ...both, args: ['--kubeconfig', 'prod'] }, inProd),

@@ -33,7 +33,11 @@ function homeWith(files: Case['files']): string {
   const home = mkdtempSync(join(folder, 'home-'));
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(home, name)), { recursive: true });
-    writeFileSync(join(home, name), typeof content === 'string' ? content : JSON.stringify(content), { mode: 0o755 });
+    writeFileSync(
+      join(home, name),
+      typeof content === 'string' || Buffer.isBuffer(content) ? content : JSON.stringify(content),
+      { mode: 0o755 },
+    );
   }
   return home;
 }

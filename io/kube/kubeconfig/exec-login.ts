@@ -5,6 +5,7 @@ import { KubeconfigError } from './kubeconfig-error.ts';
 import type { ClusterEntry, ExecEntry } from './kubeconfig-file.ts';
 import { runLoginProgram, type Login, type LoginSurroundings } from './login.ts';
 import { pemOf } from './pem.ts';
+import { parseAsKubectl } from './yaml-file.ts';
 
 const answer = z.object({
   apiVersion: z.string(),
@@ -55,8 +56,8 @@ async function clusterInfo(cluster: ClusterEntry): Promise<object> {
 
 /** No message quotes the output, which may hold a token. */
 function loginIn(output: string, { apiVersion }: ExecEntry, refusal: (why: string) => Error): Login {
-  const said = answer.safeParse(jsonIn(output)).data;
-  if (said === undefined) throw refusal('printed no ExecCredential with a status, in JSON');
+  const said = answer.safeParse(documentIn(output)).data;
+  if (said === undefined) throw refusal('printed no ExecCredential with a status, in JSON or YAML');
   if (said.apiVersion !== apiVersion)
     throw refusal(`answered in ${said.apiVersion}; write that as exec.apiVersion in the kubeconfig`);
   const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = said.status;
@@ -66,9 +67,9 @@ function loginIn(output: string, { apiVersion }: ExecEntry, refusal: (why: strin
   return { token, expiresAtMs };
 }
 
-function jsonIn(output: string): unknown {
+function documentIn(output: string): unknown {
   try {
-    return JSON.parse(output);
+    return parseAsKubectl(output);
   } catch {
     return undefined;
   }

@@ -49,7 +49,7 @@ export function loadKubeconfig(given: KubectlFlags, around: Surroundings): Kubec
   return {
     credentials: new UserCredentials({
       cluster,
-      user,
+      user: { ...accountIn(url), ...user },
       server: `${url.origin}${url.pathname}`.replace(/\/+$/, ''),
       proxy: isOwnCluster && around.isDirectInPod === true ? undefined : proxyOf(choice, url, around.env),
       logIn: loginOf(choice, pinned, around),
@@ -73,6 +73,11 @@ export function programCredentials(env: NodeJS.ProcessEnv, accountFolder?: strin
 /** The credentials in one file. No variable of the environment changes where they lead. */
 export function credentialsIn(kubeconfig: string): CredentialSource {
   return loadKubeconfig({ kubeconfig }, { env: {} }).credentials;
+}
+
+/** Go sends the account of a URL if the request has no other authorization. */
+function accountIn({ username, password }: URL): { username?: string; password?: string } {
+  return username === '' ? {} : { username: decodeURIComponent(username), password: decodeURIComponent(password) };
 }
 
 function inOwnCluster(choice: Choice, pod: OwnPod, flags: KubectlFlags): Choice {

@@ -1,18 +1,36 @@
 import { readFileSync } from 'node:fs';
-import { boolYaml11Tag, CORE_SCHEMA, loadAll, mergeTag, YAMLException } from 'js-yaml';
+import { boolYaml11Tag, CORE_SCHEMA, defineScalarTag, loadAll, mergeTag, YAMLException } from 'js-yaml';
 import type { z } from 'zod';
 import { errorText } from '#core/base/error-text.ts';
 import { KubeconfigError } from './kubeconfig-error.ts';
 
+const textTag = (name: string, resolve: (source: string) => string) =>
+  defineScalarTag(`tag:yaml.org,2002:${name}`, { resolve, identify: () => false });
+
+/** kubectl turns YAML into JSON first, where these are texts. */
+const binaryTag = textTag('binary', (source) => Buffer.from(source, 'base64').toString());
+const timestampTag = textTag('timestamp', (source) => source);
+
 /** To kubectl `yes` is true, `<<` merges, and the last of two equal keys counts. */
-const asKubectl = { schema: CORE_SCHEMA.withTags(boolYaml11Tag, mergeTag), json: true };
+const asKubectl = { schema: CORE_SCHEMA.withTags(boolYaml11Tag, mergeTag, binaryTag, timestampTag), json: true };
+
+/** The first document of a text in YAML or JSON. Throws `YAMLException`, whose message quotes the text. */
+export function parseAsKubectl(text: string): unknown {
+  return loadAll(text, asKubectl)[0];
+}
+
+/** PowerShell writes UTF-16, with a mark of the byte order. */
+function textOf(bytes: Buffer): string {
+  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
+  return new TextDecoder(encoding).decode(bytes);
+}
 
 /** Reads one of kubectl's files, in YAML or JSON. Undefined if it does not exist. An empty file is an empty object. */
 export function readYamlFile<T>(path: string, what: string, schema: z.ZodType<T>): T | undefined {
   const refusal = (why: string): Error => new KubeconfigError(`the ${what} cannot be read: ${path}: ${why}`);
   let document: unknown;
   try {
-    [document] = loadAll(readFileSync(path, 'utf8'), asKubectl);
+    document = parseAsKubectl(textOf(readFileSync(path)));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
     // The whole message quotes lines of the file, which may hold a token.
