@@ -4,8 +4,7 @@ A Django site that starts a canvas on the cluster and shows how far it is. Run i
 It needs Celery and nothing else: no Kubernetes client and no other package.
 """
 
-from celery import chain, group
-from celery.result import AsyncResult
+from celery import chain, group, states
 from django.conf import settings
 from django.core.management import execute_from_command_line
 from django.http import HttpResponse, JsonResponse
@@ -51,11 +50,13 @@ def start(request):
 
 def show(request, id):
     """While the canvas runs, `info` is `{"done": 3, "total": 7}`. Then it is the result, or the exception."""
-    result = AsyncResult(id, app=app)
-    state, info = result.state, result.info
+    # One read: between `AsyncResult.state` and `AsyncResult.info` the canvas could end.
+    stored = app.backend.get_task_meta(str(id))
+    state, info = stored["status"], stored["result"]
     if state == "PROGRESS":
         return JsonResponse({"state": state, "ready": False, "done": info["done"], "total": info["total"]})
-    return JsonResponse({"state": state, "ready": result.ready(), "result": str(info) if result.failed() else info})
+    result = str(info) if isinstance(info, Exception) else info
+    return JsonResponse({"state": state, "ready": state in states.READY_STATES, "result": result})
 
 
 urlpatterns = [path("", index), path("start", start), path("runs/<uuid:id>", show)]
