@@ -179,6 +179,8 @@ export const settingsSafeReasons = {
   AcknowledgedEarly: 'Tasks with acks_late=False are lost when their pod dies.',
   ClientsLookElsewhere:
     'The app itself looks for results elsewhere than the workers store them: in a database, as with django-db, or by RPC.',
+  OwnStrategy:
+    'A task takes its messages in its own way, as with celery-batches, and the pool lets no messages wait at a worker.',
   PrefixDiffers:
     'The app has another global_keyprefix than the connection, so its clients and the workers do not meet.',
   QueueArgumentsDiffer:

@@ -25,6 +25,8 @@ const sentences: Readonly<Record<Concern, (what: string) => string>> = {
     `${what} is acknowledged before it runs, and lost if its pod dies: take acks_late=False out of its decorator, or set spec.acks: Early if that is meant`,
   ClientsLookElsewhere: (what) =>
     `the app looks for results in ${what}, and the workers store them in the connection of the queues, so get() and the app's own chords never end: add ResultBackend to spec.celery.keep, or set result_backend to the connection's address in all processes of the app`,
+  OwnStrategy: (what) =>
+    `${what} has its own Strategy, so messages that it keeps occupy slots, and a batch has at most spec.concurrency of them: raise spec.prefetch`,
   PrefixDiffers: (what) =>
     `the app has the global_keyprefix ${what}, and the workers use that of the connection, so clients of the app wait for ever: write it into the connection Secret, under the key in brackets`,
   QueueArgumentsDiffer: (what) =>

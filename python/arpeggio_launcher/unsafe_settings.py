@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import Collection
 
-from celery import Celery
+from celery import Celery, Task
 from celery.app import trace
 from celery.backends.redis import RedisBackend
 
@@ -31,6 +31,7 @@ def concerns_of(app: Celery, settings: AppSettings, pod: Pod, queues: set[str]) 
         'ResultsIgnored': [] if obeys_message else [name for name, task in tasks.items() if task.ignore_result],
         'AcknowledgedEarly': [name for name, task in tasks.items() if pod.acks_late and not task.acks_late],
         'ClientsLookElsewhere': _own_result_store(app),
+        'OwnStrategy': [name for name, task in tasks.items() if pod.prefetch == 1 and task.Strategy != Task.Strategy],
         'PrefixDiffers': settings.other_prefixes,
         # The operator leaves out those that have a TaskQueue.
         'QueueMissing': queues,

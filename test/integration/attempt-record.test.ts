@@ -174,6 +174,20 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       await expect.poll(async () => (await callsOf('cancelled')).filter(isAlive)).toEqual([]);
     });
 
+    test('a cancel ends a replacement that waits for its eta', async ({ expect }) => {
+      const run = await workflows.start({ chain: [{ task: 'replace', args: ['tomorrow', 'tomorrow'] }] });
+      const scheduled = async (): Promise<readonly string[]> => {
+        const [key = ''] = await workflows.redis.keys('*arp:eta:entries:celery');
+        return (await workflows.redis.hvals(key)).filter((text) => text.includes('tomorrow'));
+      };
+      await expect.poll(scheduled).toHaveLength(1);
+      await expect.poll(() => stateOf(run)).toBe('Running');
+      run.configure({ cancel: true });
+      expect(await run.ended).toMatchObject({ state: 'Cancelled', summary: { notStopped: [] } });
+      await expect.poll(scheduled).toEqual([]);
+      expect(await callsOf('tomorrow')).toEqual([]);
+    });
+
     test('a pod that drains still reports, and stops a task that is cancelled', async ({ expect }) => {
       const draining = await startLaunched({ ...options, podUid: 'pod-b', queues: ['own'] });
       try {

@@ -46,15 +46,15 @@ class AttemptObserver:
         return task_ready(request, *args, **kwargs)
 
     def note_exception(
-        self, on_failure: Callable[..., Any], request: Request, info: ExceptionInfo, *args: Any, **kwargs: Any
+        self, on_failure: Callable[..., Any], request: Request, exc_info: ExceptionInfo, *args: Any, **kwargs: Any
     ) -> Any:
-        error = info.exception
+        error = exc_info.exception
         error = error.exc if type(error).__name__ == 'ExceptionWithTraceback' else error
         if type(error).__name__ == 'Terminated':
             state, details = 'Stopped', {'error': 'terminated'}
         else:
             state, details = _ending_or_raised(error)
-        return self._end(request, state, details, lambda: on_failure(request, info, *args, **kwargs))
+        return self._end(request, state, details, lambda: on_failure(request, exc_info, *args, **kwargs))
 
     def note_timeout(self, on_timeout: Callable[..., Any], request: Request, soft: bool, timeout: float) -> Any:
         if soft:

@@ -13,6 +13,7 @@ from celery.worker.request import Request
 from kombu.transport.redis import Transport
 from kombu.utils.json import dumps
 
+from ..attempts.step_ids import replaced_step_of
 from ..intake import Intake
 from ..on_rabbitmq.held_messages import entry_of
 from .schedule import Entry
@@ -40,7 +41,7 @@ class EntriesOnRedis:
         if queue not in self._queues or queue in channel._fanout_queues:
             return None
         name = channel._q_for_pri(queue, channel._get_message_priority(message._raw, reverse=False))
-        return Entry(queue, self._prefix + name, request.id, tag, tag, dumps(message._raw))
+        return Entry(queue, self._prefix + name, _owner_of(request), tag, tag, dumps(message._raw))
 
 
 class EntriesOnRabbit:
@@ -57,5 +58,10 @@ class EntriesOnRabbit:
         names = sorted(headers, key=lambda name: name not in FIRST_HEADERS)
         payload['headers'] = {name: headers[name] for name in names if not DROPPED_HEADER.fullmatch(name)}
         # Two messages with one id and different etas are no copies: Celery runs both.
-        copy = f'{request.request_dict.get("retries") or 0} {request.request_dict.get("eta")}'
-        return Entry(queue, '', request.id, copy, '', json.dumps(payload))
+        copy = f'{request.id} {request.request_dict.get("retries") or 0} {request.request_dict.get("eta")}'
+        return Entry(queue, '', _owner_of(request), copy, '', json.dumps(payload))
+
+
+def _owner_of(request: Request) -> str:
+    """The id by which the message is found and revoked. A cancel knows only the id of the step that was replaced."""
+    return replaced_step_of(request) or str(request.id)

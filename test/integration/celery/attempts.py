@@ -6,6 +6,7 @@ import time
 import redis
 from celery import Celery, chain, group
 from celery.exceptions import Ignore, Reject
+from celery.worker.request import Request
 
 app = Celery('attempts')
 calls = redis.Redis.from_url(os.environ['CELERY_RESULT_BACKEND'])
@@ -32,7 +33,12 @@ def reject():
     raise Reject('not for me')
 
 
-@app.task(name='fail')
+class OwnRequest(Request):
+    def on_failure(self, exc_info, send_failed_event=True, return_ok=False):
+        super().on_failure(exc_info=exc_info, send_failed_event=send_failed_event, return_ok=return_ok)
+
+
+@app.task(name='fail', Request=OwnRequest)
 def fail(secret):
     raise ValueError('no good')
 
@@ -64,6 +70,7 @@ def replace(self, shape, name):
         'ignoring': lambda: chain(ignore.s(name), wait.s(name)),
         'failing': lambda: chain(fail.s(name), group(large.s(), large.s()), length.s()),
         'ending in a group': lambda: chain(SHARED, group(length.si('a'), length.si('bc'))),
+        'tomorrow': lambda: chain(wait.s(name).set(countdown=86400), wait.s(name)),
         'chunks': lambda: length.chunks([('a',), ('bc',), ('def',)], 2),
         'large task': large.s,
         'large group': lambda: group(large.s()),
