@@ -1,8 +1,8 @@
 import type { ControlRequest } from '#core/celery/control-message.ts';
-import type { Suspicion } from '#core/celery/suspicion.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
 import type { Census } from './census.ts';
+import type { Delivery } from './delivery.ts';
 import type { WorkerSchedule } from './schedule.ts';
 
 /** A message to be sent to a queue. */
@@ -15,16 +15,7 @@ export interface Publication {
   readonly text: string;
 }
 
-/** A message that a worker has claimed, with the tag by which it is released. */
-export interface Delivery {
-  readonly tag: string;
-  readonly queue: string;
-  readonly text: string;
-  /** The message was withdrawn although it could not be found in its queue. The worker must not run it. */
-  readonly isWithdrawn?: boolean;
-  /** Set if the task may have killed a worker that also ran other tasks. */
-  readonly suspicion?: Suspicion;
-}
+export type { Delivery };
 
 /** A message that will never run, and why. */
 export interface DeadLetter {

@@ -1,4 +1,4 @@
-import type { Delivery } from './broker.ts';
+import type { Delivery } from './delivery.ts';
 
 /** A claimed message whose eta is in the future. */
 export interface EarlyMessage {

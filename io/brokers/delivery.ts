@@ -1,0 +1,12 @@
+import type { Suspicion } from '#core/celery/suspicion.ts';
+
+/** A message that a worker has claimed, with the tag by which it is released. */
+export interface Delivery {
+  readonly tag: string;
+  readonly queue: string;
+  readonly text: string;
+  /** The message was withdrawn although it could not be found in its queue. The worker must not run it. */
+  readonly isWithdrawn?: boolean;
+  /** Set if the task may have killed a worker that also ran other tasks. */
+  readonly suspicion?: Suspicion;
+}
