@@ -6,6 +6,7 @@ const hastyWorker = new URL('./worker/hasty-worker.ts', import.meta.url).pathnam
 const deaths: EnduranceOptions = {
   ...{ tasks: 300, lengthMs: 12_000, faultEveryMs: 2_500, faults: 'Deaths', interruptions: 0, seed: 1 },
   ...{ broker: 'redis', pods: { prefork: 1, threads: 1, node: 1 }, tell: () => undefined, openCluster: borrowCluster },
+  isPlain: true,
 };
 
 test('Celery and TypeScript pools lose no task of a Workflow while their workers are killed', async () => {

@@ -11,7 +11,8 @@ npm run endure -- --interrupted N
 
 npm run endure -- --celery [--tasks N] [--minutes N] [--seed N] [--broker redis|rabbitmq] [--evidence FOLDER]
   N tasks (default 10000) of a Celery client and of Workflows on Celery and TypeScript pools, while workers, pods and the
-  operator are killed for N minutes (default 5), and the broker once. It needs no cluster: the pods are processes
+  operator are killed for N minutes (default 5), and the broker once. Some tasks have a countdown, retry or replace
+  themselves, and two more pools go to zero and come back. It needs no cluster: the pods are processes
     --broker rabbitmq   also breaks all connections to it now and then (default redis)
     --interrupt results kills the Redis of the results in the middle, not the broker
     --seed N            another N gives other canvases and other faults (default 1)

@@ -1,12 +1,23 @@
 import type { Chance } from '../../simulation/kernel/chance.ts';
 
 export interface Step {
-  readonly task: 'work' | 'gather';
+  readonly task: 'work' | 'gather' | 'insist' | 'delegate';
   /** Names this call in the journal. */
   readonly key: string;
   readonly queue: string;
   /** How long it takes, in milliseconds. */
   readonly hold: number;
+  readonly countdownMs?: number;
+  /** Of `insist`: the countdown of each retry. */
+  readonly retryAfterMs?: readonly number[];
+  /** Of `delegate`. */
+  readonly replacement?: Replacement;
+}
+
+/** What a task passes to `self.replace`. */
+export interface Replacement {
+  readonly kind: 'chain' | 'group';
+  readonly steps: readonly Step[];
 }
 
 /** One canvas, as a Celery client or a Workflow runs it. The last step of a chord is its body. */
@@ -68,14 +79,17 @@ export function neededBy({ kind, steps }: Pick<Canvas, 'kind' | 'steps'>, step: 
 
 /** The `spec` of a Workflow that runs this canvas. */
 export function specOf({ kind, steps }: Canvas): object {
-  const tasks = steps.map(({ task, key, queue, hold }) => ({ task, kwargs: { key, hold }, queue }));
+  const tasks = steps.map(({ task, queue, countdownMs, ...kwargs }) => ({
+    ...{ task, kwargs, queue },
+    ...(countdownMs === undefined ? {} : { countdown: `${String(countdownMs)}ms` }),
+  }));
   if (kind === 'task') return tasks[0] ?? {};
   return kind === 'chord' ? { chord: { header: tasks.slice(0, -1), body: tasks.at(-1) } } : { [kind]: tasks };
 }
 
 /** The result of the whole canvas, as a Workflow shows it. */
-export function resultOf({ kind, steps }: Canvas): unknown {
-  const keys = steps.map(({ key }) => key);
+export function resultOf({ kind, steps }: Pick<Canvas, 'kind' | 'steps'>): unknown {
+  const results = steps.map(({ key, replacement }) => (replacement === undefined ? key : resultOf(replacement)));
   if (kind === 'chord') return steps.length - 1;
-  return kind === 'group' ? keys : keys.at(-1);
+  return kind === 'group' ? results : results.at(-1);
 }

@@ -7,10 +7,14 @@ import { isOver } from '../../demo/observation.ts';
 import { Chance } from '../../simulation/kernel/chance.ts';
 import type { ServerName } from './broker.ts';
 import { canvasesOf, resultOf, specOf, type Canvas } from './canvases.ts';
+import { LONG_COUNTDOWN_MS, seldomQueues, wavesOf, withDelays } from './delays.ts';
 import { causeFault, type FaultKinds } from './faults.ts';
 import { readCalls } from './journal.ts';
 import { judgeCalls, type JudgedCalls, type Span } from './judge-calls.ts';
+import { partsOf, type Part } from './parts.ts';
 import { openPlace, type Place, type PlaceOptions, type PoolSizes } from './place.ts';
+import { watchPoolSizes } from './pool-sizes.ts';
+import { returnsFromZero } from './returns-from-zero.ts';
 
 export interface EnduranceOptions extends PlaceOptions {
   readonly tasks: number;
@@ -33,13 +37,17 @@ export interface EnduranceOptions extends PlaceOptions {
 export interface Endured extends JudgedCalls {
   readonly deaths: number;
   readonly workflows: number;
+  /** Every call that the load needed. */
+  readonly parts: readonly Part[];
+  /** How often each autoscaled pool went to zero and came back. */
+  readonly returns: ReadonlyMap<string, number>;
 }
 
 const LOOK_EVERY_MS = 1_000;
 const OUTAGE_MS = 2_000;
 /** After an operator has started again, it judges only after ten minutes that a message is gone. */
 const END_WITHIN_MS = 900_000;
-/** When no task has begun or ended for so long, and no Workflow is open, nothing more will come. */
+/** When no task has begun or ended for so long beyond the longest countdown, and no Workflow is open, nothing more will come. */
 const QUIET_MS = 20_000;
 
 /**
@@ -48,44 +56,59 @@ const QUIET_MS = 20_000;
  */
 export async function endureCelery(options: EnduranceOptions): Promise<Endured> {
   const chance = new Chance(options.seed, 'endurance');
-  const { tasks, lengthMs, sender } = options;
-  const load = { tasks, lengthMs, sender, queues: ['python', 'node'] };
-  const canvases = canvasesOf(load, chance.split('load'));
+  const canvases = loadOf(options, chance);
   const workflows = canvases.filter(({ sender }) => sender === 'Workflow');
   if (options.evidence !== undefined) mkdirSync(options.evidence, { recursive: true });
   const place = await openPlace(options);
+  const over = new AbortController();
   try {
     await untilWorking(place, options.pods);
-    options.tell(
-      `${canvases.length} canvases with ${options.tasks} tasks, half of them of ${workflows.length} Workflows`,
-    );
+    const sizes = watchPoolSizes(place, options.isPlain === true ? [] : Object.keys(seldomQueues), over.signal);
+    options.tell(`${canvases.length} canvases, ${workflows.length} of them Workflows`);
     const sends = canvases.filter(({ sender }) => sender === 'Client').map((canvas) => JSON.stringify(canvas));
     const client = place.startClient(sends.join('\n'));
     const sent = new Map<string, Span>();
     createInterface({ input: client.child.stdout! }).on('line', (line) => noteSent(line, sent));
     const began = performance.now();
-    const [outages] = await Promise.all([
+    const [outages, created] = await Promise.all([
       disturb(place, options, chance.split('faults')),
       createAll(place, workflows, began),
     ]);
     options.tell(`everything is sent, after ${place.runner.deaths.size} deaths`);
-    const statuses = await untilQuiet(place, canvases);
+    const statuses = await untilQuiet(place, canvases, options.isPlain === true ? 0 : LONG_COUNTDOWN_MS);
+    over.abort();
+    const returns = new Map([...(await sizes)].map(([pool, seen]) => [pool, returnsFromZero(seen)]));
+    const allSent = new Map([...sent, ...created]);
     const journal = place.journal();
     const { deaths } = place.runner;
     if (options.evidence !== undefined) {
-      const seen = { canvases, deaths: [...deaths], outages, sent: [...sent], statuses: [...statuses], journal };
-      writeFileSync(join(options.evidence, 'seen.json'), JSON.stringify(seen));
+      const seen = { canvases, deaths: [...deaths], outages, sent: [...allSent], statuses: [...statuses], journal };
+      writeFileSync(
+        join(options.evidence, 'seen.json'),
+        JSON.stringify({ ...seen, operatorDeaths: place.operator.deaths }),
+      );
     }
     const losingQueues = new Set(place.broker.losesTaken ? ['python'] : []);
     const operatorDeaths = place.broker.isSentTwice ? place.operator.deaths : [];
-    const known = { deaths, outages, sent, losingQueues, operatorDeaths };
+    const known = { deaths, outages, sent: allSent, losingQueues, operatorDeaths };
     const judged = judgeCalls({ canvases, calls: readCalls(journal), ...known });
     const faults = [...judged.faults, ...workflows.flatMap((canvas) => faultOf(canvas, statuses.get(canvas.name)))];
     if (sent.size !== sends.length) faults.push(`the client sent ${sent.size} of ${sends.length}: ${client.output()}`);
-    return { ...judged, faults, deaths: place.runner.deaths.size, workflows: workflows.length };
+    for (const [pool, count] of returns) if (count === 0) faults.push(`the pool ${pool} never came back from zero`);
+    const parts = canvases.flatMap(partsOf);
+    return { ...judged, faults, deaths: deaths.size, workflows: workflows.length, parts, returns };
   } finally {
+    over.abort();
     await place.stop();
   }
+}
+
+/** In the order in which they are sent. */
+function loadOf({ tasks, lengthMs, sender, isPlain }: EnduranceOptions, chance: Chance): readonly Canvas[] {
+  const plain = canvasesOf({ tasks, lengthMs, sender, queues: ['python', 'node'] }, chance.split('load'));
+  if (isPlain === true) return plain;
+  const all = [...wavesOf(lengthMs), ...withDelays(plain, chance.split('delays'))];
+  return all.toSorted((one, other) => one.afterMs - other.afterMs);
 }
 
 async function untilWorking({ runner }: Place, { prefork, threads, node }: PoolSizes): Promise<void> {
@@ -98,14 +121,23 @@ function noteSent(line: string, sent: Map<string, Span>): void {
   sent.set(name, { fromMs: Number(from), toMs: Number(to) });
 }
 
-async function createAll({ cluster, namespace }: Place, workflows: readonly Canvas[], began: number): Promise<void> {
+/** Returns when each was created. */
+async function createAll(
+  { cluster, namespace }: Place,
+  workflows: readonly Canvas[],
+  began: number,
+): Promise<ReadonlyMap<string, Span>> {
+  const created = new Map<string, Span>();
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace.name}/workflows`;
   for (const workflow of workflows) {
     await sleep(Math.max(0, began + workflow.afterMs - performance.now()));
     const object = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'Workflow', metadata: { name: workflow.name } };
+    const fromMs = Date.now();
     // The API server may have made it although its answer came too late.
     await untilAnswered(() => cluster.api.expect('POST', path, { ...object, spec: specOf(workflow) }, [409]));
+    created.set(workflow.name, { fromMs, toMs: Date.now() });
   }
+  return created;
 }
 
 /** Returns when a server was away, or all connections to the broker broke. */
@@ -129,9 +161,13 @@ async function disturb(place: Place, options: EnduranceOptions, chance: Chance):
   return outages;
 }
 
-async function untilQuiet(place: Place, canvases: readonly Canvas[]): Promise<ReadonlyMap<string, WorkflowStatus>> {
+async function untilQuiet(
+  place: Place,
+  canvases: readonly Canvas[],
+  longestWaitMs: number,
+): Promise<ReadonlyMap<string, WorkflowStatus>> {
   const endMs = Date.now() + END_WITHIN_MS;
-  const keys = canvases.flatMap(({ steps }) => steps.map(({ key }) => key));
+  const keys = canvases.flatMap(partsOf).map(({ key }) => key);
   const count = canvases.filter(({ sender }) => sender === 'Workflow').length;
   for (let [written, changedMs] = [0, Date.now()]; ;) {
     const text = place.journal();
@@ -140,7 +176,7 @@ async function untilQuiet(place: Place, canvases: readonly Canvas[]): Promise<Re
     const open = count - [...statuses.values()].filter(isOver).length;
     const calls = readCalls(text);
     const isComplete = keys.every((key) => calls.get(key)?.some(({ endedMs }) => endedMs !== undefined));
-    if (open === 0 && (isComplete || Date.now() - changedMs > QUIET_MS)) return statuses;
+    if (open === 0 && (isComplete || Date.now() - changedMs > QUIET_MS + longestWaitMs)) return statuses;
     if (Date.now() > endMs) return statuses;
     await sleep(LOOK_EVERY_MS);
   }

@@ -1,5 +1,6 @@
-import { neededBy, type Canvas, type Step } from './canvases.ts';
+import type { Canvas } from './canvases.ts';
 import type { Call } from './journal.ts';
+import { partsOf, type Part } from './parts.ts';
 
 /** From when until when something happened, in milliseconds since 1970. */
 export interface Span {
@@ -14,7 +15,7 @@ export interface SeenCalls {
   readonly deaths: ReadonlyMap<string, number>;
   /** When the broker or the results did not answer, or connections broke. */
   readonly outages: readonly Span[];
-  /** When a Celery client sent a canvas. */
+  /** When a Celery client sent a canvas, or a Workflow was created. */
   readonly sent: ReadonlyMap<string, Span>;
   /** Queues whose messages are lost with a worker that has taken them and has not noted so yet. */
   readonly losingQueues: ReadonlySet<string>;
@@ -41,66 +42,69 @@ const settledWithinMs = 5_000;
 
 type Fate = 'Ended' | 'Lost' | 'Unsent' | 'Fault';
 
-/** No task of a Workflow is lost, and whatever was called twice was so because of a death or an outage. */
+/**
+ * No task of a Workflow is lost, none begins early, and whatever was called twice was so because of a death or an outage.
+ * Each retry and each task of a replacement is judged as a task of its own.
+ */
 export function judgeCalls(seen: SeenCalls): JudgedCalls {
-  const steps = seen.canvases.flatMap((canvas) => canvas.steps.map((step) => ({ canvas, step })));
-  const callsOf = ({ key }: Step): readonly Call[] => seen.calls.get(key) ?? [];
-  const fates = Map.groupBy(steps, ({ canvas, step }) => fateOf(canvas, step, seen));
-  const again = steps.flatMap(({ canvas, step }) =>
-    callsOf(step)
+  const parts = seen.canvases.flatMap(partsOf);
+  const callsOf = ({ key }: Part): readonly Call[] => seen.calls.get(key) ?? [];
+  const fates = Map.groupBy(parts, (part) => fateOf(part, seen));
+  const again = parts.flatMap((part) =>
+    callsOf(part)
       .slice(0, -1)
-      .map((call) => ({ step, isExplained: isExplained(call, { canvas, step }, seen) })),
+      .map((call) => ({ part, isExplained: isExplained(call, part, seen) })),
   );
-  const odd = new Set(again.flatMap(({ step, isExplained }) => (isExplained ? [] : [step])));
+  const odd = new Set(again.flatMap(({ part, isExplained }) => (isExplained ? [] : [part])));
+  const early = parts.filter((part) => callsOf(part).some(({ beganMs }) => beganMs < dueMs(part, seen)));
   return {
     ended: fates.get('Ended')?.length ?? 0,
     explained: again.filter(({ isExplained }) => isExplained).length,
-    lost: fates.get('Lost')?.map(({ step }) => step.key) ?? [],
+    lost: fates.get('Lost')?.map(({ key }) => key) ?? [],
     unsent: fates.get('Unsent')?.length ?? 0,
     faults: [
-      ...[...odd].map((step) => `${step.key} was called again without a reason: ${JSON.stringify(callsOf(step))}`),
-      ...(fates.get('Fault') ?? []).map(({ step }) => `${step.key} is lost: ${JSON.stringify(callsOf(step))}`),
+      ...[...odd].map((part) => `${part.key} was called again without a reason: ${JSON.stringify(callsOf(part))}`),
+      ...(fates.get('Fault') ?? []).map((part) => `${part.key} is lost: ${JSON.stringify(callsOf(part))}`),
+      ...early.map((part) => `${part.key} began before ${dueMs(part, seen)}: ${JSON.stringify(callsOf(part))}`),
     ],
   };
 }
 
-function fateOf(canvas: Canvas, step: Step, { calls, losingQueues }: SeenCalls): Fate {
-  const hasEnded = ({ key }: Step): boolean => calls.get(key)?.some(({ endedMs }) => endedMs !== undefined) === true;
-  if (hasEnded(step)) return 'Ended';
-  if (canvas.sender === 'Workflow') return 'Fault';
-  if (!neededBy(canvas, step).every(hasEnded)) return 'Unsent';
-  return !calls.has(step.key) && losingQueues.has(step.queue) ? 'Lost' : 'Fault';
+/** The earliest moment at which it may begin. Infinity if a part that it needs never ended. */
+function dueMs({ canvas, needs, countdownMs }: Part, { calls, sent }: SeenCalls): number {
+  const ends = needs.map((key) => Math.min(...(calls.get(key) ?? []).map(({ endedMs = Infinity }) => endedMs)));
+  return Math.max(sent.get(canvas.name)?.fromMs ?? 0, ...ends) + countdownMs;
 }
 
-interface Place {
-  readonly canvas: Canvas;
-  readonly step: Step;
+function fateOf({ key, queue, canvas, needs, countdownMs }: Part, { calls, losingQueues }: SeenCalls): Fate {
+  const hasEnded = (each: string): boolean => calls.get(each)?.some(({ endedMs }) => endedMs !== undefined) === true;
+  if (hasEnded(key)) return 'Ended';
+  if (canvas.sender === 'Workflow') return 'Fault';
+  if (!needs.every(hasEnded)) return 'Unsent';
+  // A message with a countdown gets no such excuse, which would hide every loss in the schedule.
+  return !calls.has(key) && losingQueues.has(queue) && countdownMs === 0 ? 'Lost' : 'Fault';
 }
 
 /** Why a task was called again after this call. */
-function isExplained(call: Call, place: Place, seen: SeenCalls): boolean {
+function isExplained(call: Call, part: Part, seen: SeenCalls): boolean {
   const { start, endedMs = Infinity } = call;
   const diedMs = seen.deaths.get(start);
   if (diedMs !== undefined && diedMs <= settledMs(endedMs, seen.outages)) return true;
-  if (place.canvas.sender === 'Workflow') return wasSentByNextOperator(call, place, seen);
+  if (part.canvas.sender === 'Workflow' && part.origin === 'Step') return wasSentByNextOperator(call, part, seen);
   // Celery's clients and workers may send a message twice.
-  return wasSentTwice(place, seen) || wasCutOffFromChord(call, place, seen);
+  return wasSentTwice(part, seen) || wasCutOffFromChord(call, part, seen);
 }
 
-function wasSentByNextOperator(
-  { beganMs }: Call,
-  { canvas, step }: Place,
-  { calls, operatorDeaths }: SeenCalls,
-): boolean {
-  if (step.queue !== 'python') return false;
-  const before = neededBy(canvas, step).flatMap(({ key }) => calls.get(key) ?? []);
+function wasSentByNextOperator({ beganMs }: Call, part: Part, { calls, operatorDeaths }: SeenCalls): boolean {
+  if (!part.queue.endsWith('python')) return false;
+  const before = part.needs.flatMap((key) => calls.get(key) ?? []);
   const readyMs = Math.max(0, ...before.map(({ endedMs = 0 }) => endedMs));
   return operatorDeaths.some((diedMs) => diedMs >= readyMs && diedMs <= beganMs + settledWithinMs);
 }
 
 /** A member of a chord has ended only once the chord knows. So a copy that comes after a broken connection runs as well. */
-function wasCutOffFromChord({ beganMs, endedMs = Infinity }: Call, { canvas }: Place, { outages }: SeenCalls): boolean {
-  if (canvas.kind !== 'chord') return false;
+function wasCutOffFromChord({ beganMs, endedMs = Infinity }: Call, part: Part, { outages }: SeenCalls): boolean {
+  if (!part.isInChord) return false;
   return outages.some(({ fromMs, toMs }) => fromMs <= endedMs + settledWithinMs && toMs >= beganMs - settledWithinMs);
 }
 
@@ -111,8 +115,8 @@ function settledMs(endedMs: number, outages: readonly Span[]): number {
   return during === undefined ? endedMs + settledWithinMs : during.toMs + 4 * settledWithinMs;
 }
 
-function wasSentTwice({ canvas, step }: Place, { calls, outages, sent }: SeenCalls): boolean {
-  const before = neededBy(canvas, step).map(({ key }) => calls.get(key) ?? []);
+function wasSentTwice({ canvas, needs }: Part, { calls, outages, sent }: SeenCalls): boolean {
+  const before = needs.map((key) => calls.get(key) ?? []);
   if (before.some(({ length }) => length > 1)) return true;
   const sending = before.flat().map(({ endedMs = 0 }) => ({ fromMs: endedMs, toMs: endedMs + settledWithinMs }));
   const own = sent.get(canvas.name);

@@ -8,6 +8,7 @@ import { openTestNamespace, type TestNamespace } from '../../../test/support/nam
 import type { ApiCluster } from '../../cluster/api-level.ts';
 import { REPOSITORY } from '../../cluster/folders.ts';
 import { brokers, type BrokerName, type EnduredBroker } from './broker.ts';
+import { seldomQueues } from './delays.ts';
 import { OperatorRunner } from './operator-runner.ts';
 import { PodRunner } from './pod-runner.ts';
 
@@ -38,6 +39,8 @@ export interface Place {
 export interface PlaceOptions {
   readonly broker: BrokerName;
   readonly pods: PoolSizes;
+  /** Leaves out countdowns, retries, replacements, and the pools that go to zero. */
+  readonly isPlain?: boolean;
   /** A folder for all that was seen, and for the output of every process. `openPlace` expects it to exist. */
   readonly evidence?: string | undefined;
   /** The program of the TypeScript pool. Default: Arpeggio's worker from the sources. */
@@ -54,6 +57,7 @@ export async function openPlace(options: PlaceOptions): Promise<Place> {
   const { secret } = broker;
   const namespace = await openTestNamespace(cluster.api, NAMESPACE, secret.results, { ...secret });
   await createPools(namespace, pods, { python, older });
+  if (options.isPlain !== true) await createSeldomPools(namespace, python);
   const journalPath = join(folder, 'journal');
   writeFileSync(journalPath, '');
   const env = {
@@ -102,4 +106,15 @@ async function createPools(
     celery: { app: 'tasks', pool: 'threads', command: [older] },
   });
   await namespace.create('WorkerPool', 'node', { ...usual, queues: ['node'], replicas: node, concurrency: 4 });
+}
+
+async function createSeldomPools(namespace: TestNamespace, python: string): Promise<void> {
+  const usual = { image: 'a-process', drainTimeout: '30s', concurrency: 4 };
+  const autoscaling = { maxReplicas: 1, scaleDownDelay: '2s' };
+  const celery = { runtime: 'Celery', celery: { app: 'tasks', command: [python] } };
+  for (const [pool, queue] of Object.entries(seldomQueues)) {
+    await namespace.create('TaskQueue', queue, {});
+    const runtime = pool === 'seldom-celery' ? celery : {};
+    await namespace.create('WorkerPool', pool, { ...usual, ...runtime, queues: [queue], autoscaling });
+  }
 }

@@ -62,6 +62,11 @@ export class PodRunner {
     return [...this.#pods].flatMap(([uid, { isGoing }]) => (isGoing ? [] : [uid]));
   }
 
+  /** How many pods of the pool have a process, also those that are ending. */
+  countOf(pool: string): number {
+    return [...this.#pods.values()].filter((pod) => pod.pool === pool).length;
+  }
+
   /** The name of the latest start of the pod's container. */
   startOf(uid: string): string {
     return `${uid}.${String(this.#pods.get(uid)?.starts ?? 0)}`;

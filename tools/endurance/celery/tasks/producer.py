@@ -5,15 +5,10 @@ import time
 
 from celery import chain, chord, group
 
-from tasks import app, gather, work
+from tasks import app, signature
 
 # Without it, RabbitMQ may lose what is sent while a connection breaks, and nobody hears of it.
 app.conf.broker_transport_options = {"confirm_publish": True}
-
-
-def signature(step):
-    task = gather if step["task"] == "gather" else work
-    return task.s(key=step["key"], hold=step["hold"]).set(queue=step["queue"])
 
 
 def send(kind, steps):

@@ -2,7 +2,7 @@
 import os
 import time
 
-from celery import Celery
+from celery import Celery, chain, group
 
 app = Celery("tasks")
 # A chain or chord waits for its next message in the queue that its sender named.
@@ -32,4 +32,27 @@ def work(*given, key, hold=0):
 @app.task(name="gather")
 def gather(keys, *, key, hold=0):
     run([], key, hold)
-    return len(set(keys))
+    return len(set(map(str, keys)))
+
+
+@app.task(name="insist", bind=True, max_retries=None)
+def insist(self, *given, key, hold, retryAfterMs):
+    retries = self.request.retries
+    run([], f"{key}~{retries}" if retries else key, hold)
+    if retries < len(retryAfterMs):
+        raise self.retry(countdown=retryAfterMs[retries] / 1000)
+    return key
+
+
+@app.task(name="delegate", bind=True)
+def delegate(self, *given, key, hold, replacement):
+    run([], key, hold)
+    canvas = chain if replacement["kind"] == "chain" else group
+    return self.replace(canvas(*map(signature, replacement["steps"])))
+
+
+def signature(step):
+    kwargs = dict(step)
+    task, queue, countdown_ms = kwargs.pop("task"), kwargs.pop("queue"), kwargs.pop("countdownMs", None)
+    options = {"countdown": countdown_ms / 1000} if countdown_ms else {}
+    return app.tasks[task].s(**kwargs).set(queue=queue, **options)

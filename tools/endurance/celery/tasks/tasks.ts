@@ -1,5 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { current, task } from 'arpeggio';
 
 /** The same tasks as in `tasks.py`, for the pools of TypeScript workers. */
 interface Named {
@@ -25,7 +26,16 @@ export function work(...given: readonly unknown[]): Promise<string> {
   return run(given.slice(0, -1), given.at(-1) as Named);
 }
 
-export async function gather(keys: readonly string[], named: Named): Promise<number> {
+export async function gather(keys: readonly unknown[], named: Named): Promise<number> {
   await run([], named);
-  return new Set(keys).size;
+  return new Set(keys.map(String)).size;
 }
+
+export const insist = task({ name: 'insist', maxRetries: 10 }, async (...given: readonly unknown[]) => {
+  const { retryAfterMs, ...named } = given.at(-1) as Named & { readonly retryAfterMs: readonly number[] };
+  const { request, retry } = current();
+  await run([], request.retries === 0 ? named : { ...named, key: `${named.key}~${String(request.retries)}` });
+  const afterMs = retryAfterMs[request.retries];
+  if (afterMs !== undefined) retry({ countdown: afterMs / 1_000 });
+  return named.key;
+});

@@ -1,0 +1,72 @@
+import type { Chance } from '../../simulation/kernel/chance.ts';
+import type { Canvas, Replacement, Step } from './canvases.ts';
+
+/** The queues of the pools that go to zero, by the name of the pool. */
+export const seldomQueues = { 'seldom-celery': 'seldom-python', 'seldom-node': 'seldom-node' } as const;
+
+/** Longer than a pool needs to start a pod, end the other tasks of a wave, and go to zero. */
+export const LONG_COUNTDOWN_MS = 45_000;
+const WAVE_EVERY_MS = 90_000;
+/** No task of a replacement is longer: after three deaths in a row it would rightly fail as poison. */
+const SLOW_MS = 2_000;
+
+/** The same canvases, in which some steps have a countdown, retry by themselves or replace themselves. */
+export function withDelays(canvases: readonly Canvas[], chance: Chance): readonly Canvas[] {
+  return canvases.map((canvas) => ({ ...canvas, steps: canvas.steps.map((step) => delayed(step, chance)) }));
+}
+
+function delayed(plain: Step, chance: Chance): Step {
+  const wait = (): number => chance.between(50, 4_000);
+  const step = chance.happens(0.05) ? { ...plain, countdownMs: wait() } : plain;
+  if (step.task !== 'work') return step;
+  if (chance.happens(0.05)) return retrying(step, Array.from({ length: chance.between(1, 3) }, wait));
+  // Only Celery's tasks can replace themselves.
+  if (step.queue !== 'python' || !chance.happens(0.02)) return step;
+  return replaced(step, chance.pick(['chain', 'group'] as const), () => chance.pick(['python', 'node']));
+}
+
+function retrying(step: Step, retryAfterMs: readonly number[]): Step {
+  return { ...step, task: 'insist', retryAfterMs };
+}
+
+/** The replacement lasts more than 15 seconds. */
+function replaced(step: Step, kind: Replacement['kind'], queueOf: () => string): Step {
+  const countdowns = kind === 'chain' ? [0, 5_000, 5_000] : [0, 0, 14_000];
+  const steps = countdowns.map((countdownMs, index): Step => {
+    const part: Step = { task: 'work', key: `${step.key}/${String(index)}`, queue: queueOf(), hold: SLOW_MS };
+    return countdownMs === 0 ? part : { ...part, countdownMs };
+  });
+  return { ...step, task: 'delegate', replacement: { kind, steps } };
+}
+
+/**
+ * Canvases for the pools that go to zero. They come in waves. Each wave has every kind of delay from both senders, and its
+ * long countdowns end when the pools have no pod.
+ */
+export function wavesOf(lengthMs: number): readonly Canvas[] {
+  return Array.from({ length: Math.ceil(lengthMs / WAVE_EVERY_MS) }, (_, wave) =>
+    (['Client', 'Workflow'] as const).flatMap((sender) =>
+      firstStepsOfWave.map((firstOf, index): Canvas => {
+        const name = `${sender === 'Client' ? 'c' : 'w'}-wave${String(wave)}-${String(index)}`;
+        const first = firstOf(`${name}.0`);
+        const steps = [first, stepIn(first.queue, `${name}.1`)];
+        return { name, sender, kind: 'chain', steps, afterMs: wave * WAVE_EVERY_MS };
+      }),
+    ),
+  ).flat();
+}
+
+function stepIn(queue: string, key: string): Step {
+  return { task: 'work', key, queue, hold: 50 };
+}
+
+const firstStepsOfWave: readonly ((key: string) => Step)[] = [
+  ...Object.values(seldomQueues).flatMap((queue) => [
+    (key: string) => ({ ...stepIn(queue, key), countdownMs: LONG_COUNTDOWN_MS }),
+    (key: string) => retrying(stepIn(queue, key), [LONG_COUNTDOWN_MS, 500]),
+  ]),
+  ...(['chain', 'group'] as const).map((kind) => {
+    const queue = seldomQueues['seldom-celery'];
+    return (key: string) => replaced(stepIn(queue, key), kind, () => queue);
+  }),
+];

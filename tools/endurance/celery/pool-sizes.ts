@@ -1,0 +1,30 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Place } from './place.ts';
+import type { PoolSize } from './returns-from-zero.ts';
+
+const LOOK_EVERY_MS = 500;
+
+interface Deployment {
+  readonly metadata: { readonly labels: Readonly<Record<string, string>> };
+  readonly spec: { readonly replicas: number };
+}
+
+/** The sizes that these pools had until the signal, by the name of the pool. */
+export async function watchPoolSizes(
+  { cluster, namespace, runner }: Place,
+  pools: readonly string[],
+  signal: AbortSignal,
+): Promise<ReadonlyMap<string, readonly PoolSize[]>> {
+  const sizes = new Map(pools.map((pool): [string, PoolSize[]] => [pool, []]));
+  const path = `/apis/apps/v1/namespaces/${namespace.name}/deployments`;
+  while (pools.length > 0 && !signal.aborted) {
+    // A look that fails can only hide a return from zero.
+    const listed = await cluster.api.expect('GET', path).catch(() => ({ items: [] }));
+    for (const { metadata, spec } of (listed as { readonly items: readonly Deployment[] }).items) {
+      const pool = metadata.labels['arpeggio.dev/pool'] ?? '';
+      sizes.get(pool)?.push({ wanted: spec.replicas, running: runner.countOf(pool) });
+    }
+    await sleep(LOOK_EVERY_MS);
+  }
+  return sizes;
+}

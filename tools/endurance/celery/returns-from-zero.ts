@@ -1,0 +1,17 @@
+/** A pool at one moment. */
+export interface PoolSize {
+  /** The replicas of its Deployment. A pod that vanishes leaves this number as it is. */
+  readonly wanted: number;
+  /** Its processes, with those of pods that are ending. */
+  readonly running: number;
+}
+
+/** How often a pool that had a pod was scaled to zero, lost its last pod, and got a pod again. */
+export function returnsFromZero(sizes: readonly PoolSize[]): number {
+  const states = sizes.flatMap(({ wanted, running }) => {
+    if (wanted === 0 && running === 0) return ['Zero'];
+    return wanted > 0 && running > 0 ? ['Up'] : [];
+  });
+  const firstUp = states.indexOf('Up');
+  return states.filter((state, at) => at > firstUp && state === 'Up' && states[at - 1] === 'Zero').length;
+}
