@@ -19,8 +19,7 @@ async function celery(options: EndureOptions): Promise<boolean> {
     console.error(`--interrupt is ${interrupt}; there are: ${servers.join(', ')}`);
     return false;
   }
-  const missing = await installPrerequisites(['golden']);
-  if (missing.length > 0) throw new Error(missing.join('\n'));
+  await installPrerequisites(['golden']);
   // Each process that is started listens for the end of this one.
   process.setMaxListeners(0);
   const began = performance.now();
