@@ -129,6 +129,7 @@ def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:
 
 def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:
     slots, lost = FreeSlots(intake), intake.lost_connection
+    yield wrap('celery.worker.consumer:Consumer.on_close', intake.forget_waiting)
     yield wrap('kombu.transport.redis:Channel._brpop_start', intake.ask_unless_closed, intake.ask_open_queues)
     yield wrap('kombu.transport.redis:Transport._deliver', intake.deliver_or_put_back)
     yield wrap('kombu.transport.redis:Transport.drain_events', slots.drain_briefly)
@@ -146,7 +147,8 @@ def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:
 
 def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:
     yield wrap('celery.worker.consumer.tasks:Tasks.start', intake.start_listening)
-    yield wrap('celery.worker.consumer:Consumer.on_close', keep_running_requests, intake.settle_broken_connection)
+    on_close = (intake.forget_waiting, keep_running_requests, intake.settle_broken_connection)
+    yield wrap('celery.worker.consumer:Consumer.on_close', *on_close)
     yield wrap('kombu.transport.pyamqp:Message.ack', intake.held.acknowledge)
     yield wrap('kombu.transport.pyamqp:Message.reject', intake.held.reject)
     yield wrap('kombu.transport.pyamqp:Transport.qos_semantics_matches_spec', counts_by_queue)

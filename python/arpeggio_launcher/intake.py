@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
+from typing import Any, Callable
 
 from celery.worker import state
 from celery.worker.consumer import Consumer
@@ -23,6 +24,18 @@ class Intake(ABC):
         """Whether the worker must not ask for messages now. Some pools would do so while they shut down."""
         is_full = self._pod.prefetch == 1 and len(state.reserved_requests) >= self._pod.slots
         return self._orders.must_rest() or self._isolation.needs_room() or is_full or is_shutting_down()
+
+    def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
+        """Tasks that wait so that a suspect runs alone have not begun. Their messages come again after a reconnect."""
+        requests, self._isolation.waiting = self._isolation.waiting, []
+        for request in requests:
+            state.task_ready(request)
+            self.give_up(request)
+        return on_close(consumer)
+
+    @abstractmethod
+    def give_up(self, request: Request) -> None:
+        """Lets any worker run the message of a task that had not begun when the connection ended."""
 
     @abstractmethod
     def may_still_receive(self) -> bool:

@@ -85,6 +85,9 @@ class RabbitIntake(Intake):
                 state.task_reserved(request)
         return closed
 
+    def give_up(self, request: Request) -> None:
+        self.held.remove(request.message)
+
     def may_still_receive(self) -> bool:
         return self._subscriptions.may_still_receive()
 

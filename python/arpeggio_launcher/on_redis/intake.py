@@ -84,6 +84,9 @@ class RedisIntake(Intake):
         is_shut = bool(self._orders.queue_rules) and all(map(self._limits.is_shut, channel.active_queues))
         return self.is_closed() or is_shut or not channel.qos.can_consume()
 
+    def give_up(self, request: Request) -> None:
+        """kombu moves the message from the books to its queue."""
+
     def may_still_receive(self) -> bool:
         return any(channel._in_poll for channel in list(self._channels))
 
