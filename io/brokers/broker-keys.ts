@@ -76,6 +76,11 @@ export class BrokerKeys {
     return `${this.#prefix}arp:back`;
   }
 
+  /** With RabbitMQ: the attempts whose retry is sent, by the second at which that was. */
+  get retried(): string {
+    return `${this.#prefix}arp:retried`;
+  }
+
   /** With RabbitMQ: the tag of each message that a worker has, by its attempt (`attemptKey`). */
   get attempts(): string {
     return `${this.#prefix}arp:attempts`;

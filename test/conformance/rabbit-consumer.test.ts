@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { Delivery, Publication, Settlement } from '#io/brokers/broker.ts';
-import { messageId } from '#io/brokers/message-text.ts';
+import { attemptKey, messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
@@ -142,6 +142,24 @@ describe('a worker on RabbitMQ', () => {
     const retry = message(queue, 'e1', { retries: 1 });
     await other.settle([ended(again[0], { results: [], publications: [retry] })]);
     expect(idsOf(await other.claim(1))).toEqual(['e1']);
+  });
+
+  test('does not run a message again whose task has sent its retry, but runs a new call with its id', async () => {
+    const { queue, transport, open, left } = await place();
+    const [worker, other] = [await open('pod-r'), await open('pod-s')];
+    await transport.publish([message(queue, 'r1')]);
+    const [first] = await worker.claim(1);
+    // The acknowledgement is lost with the connection.
+    vi.spyOn(worker.transport, 'publish').mockImplementationOnce(async (messages) => {
+      await worker.transport.close();
+      return transport.publish(messages);
+    });
+    const publications = [message(queue, 'r1', { retries: 1 })];
+    await worker.settle([ended(first, { results: [], publications, isRetry: true })]);
+    await expect.poll(left).toBe(2);
+    expect((await other.claim(2)).map(({ text }) => attemptKey(text))).toEqual(['1.r1']);
+    await transport.publish([message(queue, 'r1')]);
+    expect((await other.claim(1)).map(({ text }) => attemptKey(text))).toEqual(['0.r1']);
   });
 
   test('keeps its message while it cannot send the next step, although RabbitMQ delivers it again', async () => {

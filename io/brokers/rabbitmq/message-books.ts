@@ -18,8 +18,8 @@ export interface TaggedMessage {
 
 /**
  * What to do with a message. `Run` and `Withdrawn`: it belongs to this worker now. `Copy`: another worker has this
- * message, or this worker has it under another tag. `Ended`: its task has a final result. `Shut`: the rules of its queue
- * allow no more tasks now.
+ * message, or this worker has it under another tag. `Ended`: its task has a final result, or has sent its retry. `Shut`:
+ * the rules of its queue allow no more tasks now.
  */
 export type Verdict = 'Run' | 'Withdrawn' | 'Copy' | 'Ended' | 'Shut';
 
@@ -29,25 +29,28 @@ const verdicts: readonly Verdict[] = ['Run', 'Withdrawn', 'Copy', 'Ended', 'Shut
  * Records messages in the same way as `claimScript`. An entry of the index counts only while its tag is in `unacked`, so
  * an entry that was left over never hides a message. A repeated call changes nothing.
  *
- * KEYS: unacked, unacked_index, the index of tags by attempt, the marks, the rules. ARGV: for each message its tag, its
- * attempt, its id or nothing, its result's key or nothing, its entry, and its queue.
+ * KEYS: unacked, unacked_index, the index of tags by attempt, the marks, the rules, the retried attempts. ARGV: for each
+ * message its tag, its attempt, its id or nothing, its result's key or nothing, its entry, its queue, and 1 if it may have
+ * come before. A message that comes for the first time is a new call, also with an id that was used before.
  */
 const enterAll = redisScript(`${trafficFunctions}
 local time = redis.call('TIME')
 local score = time[1] .. '.' .. string.format('%06d', time[2])
 local hasMarks = redis.call('EXISTS', KEYS[4]) == 1
 local hasRules = redis.call('EXISTS', KEYS[5]) == 1
+local hasRetried = redis.call('EXISTS', KEYS[6]) == 1
 local function hasEnded(key)
   local status = string.match(redis.call('GETRANGE', key, 0, 63), '^{%s*"status":%s*"([^"]*)"')
   return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
 end
 local answer = {}
-for i = 1, #ARGV, 6 do
-  local tag, attempt, id, result, entry, queue = unpack(ARGV, i, i + 5)
+for i = 1, #ARGV, 7 do
+  local tag, attempt, id, result, entry, queue, isAgain = unpack(ARGV, i, i + 6)
+  if hasRetried and isAgain == '' then redis.call('ZREM', KEYS[6], attempt) end
   local holder = redis.call('HGET', KEYS[3], attempt)
   if holder and holder ~= tag and redis.call('HEXISTS', KEYS[1], holder) == 1 then
     answer[#answer + 1] = 2
-  elseif result ~= '' and hasEnded(result) then
+  elseif (result ~= '' and hasEnded(result)) or (hasRetried and redis.call('ZSCORE', KEYS[6], attempt)) then
     answer[#answer + 1] = 3
   elseif hasRules and redis.call('HEXISTS', KEYS[1], tag) == 0 and startsOf(KEYS[5], queue, time) <= 0 then
     answer[#answer + 1] = 4
@@ -102,6 +105,17 @@ end
 return 1
 `);
 
+/** For so long a copy of a message is recognised whose task has sent its retry. */
+const RETRIED_SECONDS = 3_600;
+
+/** KEYS: the retried attempts. ARGV: more of them. */
+const noteAllRetried = redisScript(`
+local now = redis.call('TIME')[1]
+for i = 1, #ARGV do redis.call('ZADD', KEYS[1], now, ARGV[i]) end
+redis.call('ZREMRANGEBYSCORE', KEYS[1], 0, now - ${RETRIED_SECONDS})
+return redis.call('EXPIRE', KEYS[1], ${RETRIED_SECONDS})
+`);
+
 /** Removes the records of messages. KEYS: unacked, unacked_index. ARGV: their tags. */
 const removeAll = redisScript(`
 redis.call('HDEL', KEYS[1], unpack(ARGV))
@@ -132,10 +146,14 @@ export class MessageBooks {
     const args = messages.flatMap(({ tag, queue, text, isAgain }) => {
       const id = messageId(text) ?? '';
       const result = isAgain && id !== '' && endsWithResult(text) ? this.#resultPrefix + id : '';
-      return [tag, attemptOf({ tag, text }), id, result, heldEntry({ queue, text }), queue];
+      return [tag, attemptOf({ tag, text }), id, result, heldEntry({ queue, text }), queue, isAgain ? '1' : ''];
     });
     const answer = await answered(
-      enterAll.run(client, [keys.unacked, keys.unackedIndex, keys.attempts, keys.marked, keys.traffic], args),
+      enterAll.run(
+        client,
+        [keys.unacked, keys.unackedIndex, keys.attempts, keys.marked, keys.traffic, keys.retried],
+        args,
+      ),
     );
     return (answer as readonly number[]).map((verdict) => verdicts[verdict] ?? 'Run');
   }
@@ -158,6 +176,15 @@ export class MessageBooks {
    */
   letGo(messages: readonly Pick<TaggedMessage, 'tag' | 'text'>[]): Promise<void> {
     return this.#change(letGoAll, messages);
+  }
+
+  /**
+   * Call it once the retries of these messages are sent. RabbitMQ delivers them again if it misses the acknowledgement, and
+   * no final result says that they have run.
+   */
+  async noteRetried(messages: readonly Pick<TaggedMessage, 'tag' | 'text'>[]): Promise<void> {
+    const { client, keys } = this.#options;
+    if (messages.length > 0) await answered(noteAllRetried.run(client, [keys.retried], messages.map(attemptOf)));
   }
 
   /** Forgets which worker had these messages. */

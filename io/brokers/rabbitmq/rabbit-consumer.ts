@@ -112,6 +112,11 @@ class ConsumerOnRabbit implements RabbitConsumer {
   async settle(batch: readonly Settlement[]): Promise<void> {
     await this.#books.letGo(batch.flatMap(({ tag, publications }) => this.#putBack(tag, publications)));
     await this.#returned.settle(batch);
+    const retries = batch.filter(
+      ({ isRetry, tag, publications }) => isRetry === true && this.#putBack(tag, publications).length === 0,
+    );
+    // A failure must not repeat the settlement, which would send the retries again.
+    await this.#books.noteRetried(retries.flatMap(({ tag }) => this.#find(tag))).catch(() => undefined);
     this.#release(batch.flatMap(({ tag }) => this.#find(tag)));
   }
 
