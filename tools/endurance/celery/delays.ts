@@ -41,16 +41,17 @@ function replaced(step: Step, kind: Replacement['kind'], queueOf: () => string):
 
 /**
  * Canvases for the pools that go to zero. They come in waves. Each wave has every kind of delay from both senders, and its
- * long countdowns end when the pools have no pod.
+ * long countdowns end when the pools have no pod. The last wave comes after the faults, since an outage keeps the pods up.
  */
 export function wavesOf(lengthMs: number): readonly Canvas[] {
-  return Array.from({ length: Math.ceil(lengthMs / WAVE_EVERY_MS) }, (_, wave) =>
+  const gaps = Math.max(1, Math.floor(lengthMs / WAVE_EVERY_MS));
+  return Array.from({ length: gaps + 1 }, (_, wave) =>
     (['Client', 'Workflow'] as const).flatMap((sender) =>
       firstStepsOfWave.map((firstOf, index): Canvas => {
         const name = `${sender === 'Client' ? 'c' : 'w'}-wave${String(wave)}-${String(index)}`;
         const first = firstOf(`${name}.0`);
         const steps = [first, stepIn(first.queue, `${name}.1`)];
-        return { name, sender, kind: 'chain', steps, afterMs: wave * WAVE_EVERY_MS };
+        return { name, sender, kind: 'chain', steps, afterMs: Math.round((wave * lengthMs) / gaps) };
       }),
     ),
   ).flat();
