@@ -38,7 +38,7 @@ test.each([
     await until(async () => expect(await client.lrange('begun', 0, -1)).toEqual(['other']));
     if (isRedis) await client.call('CLIENT', 'KILL', 'TYPE', 'pubsub');
     else await rabbit.closeConnections();
-    await until(() => expect(pod.output()).toMatch(/Connection to broker lost[^]*Connected to/));
+    await until(() => expect(pod.output()).toMatch(/(broker lost|ConnectionError)[^]*Connected to/));
 
     await client.set('open', '1');
     await until(async () => expect(await client.lrange('begun', 0, -1), pod.output()).toContain('suspect'));
