@@ -26,7 +26,7 @@ test.each([
       ...{ app, redisUrl, release, pool, podUid: 'pod-a', cluster: 'here', concurrency: 2 },
       ...(isRedis ? {} : { amqpUrl: rabbit.url }),
     });
-    onTestFinished(async () => void (await pod.stop(0)));
+    onTestFinished(() => pod.stop(0));
     const connect = `app.conf.broker_write_url = '${isRedis ? redisUrl : rabbit.url}'`;
     const send = (...calls: readonly string[]) =>
       runPython({ app, redisUrl }, [connect, ...calls.map((call) => `app.send_task('wait', ${call})`)].join('\n'));
