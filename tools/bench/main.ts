@@ -87,8 +87,7 @@ async function main(): Promise<void> {
     return;
   }
   const chosen = chosenRows(options);
-  const missing = await installPrerequisites(['integration']);
-  if (missing.length > 0) throw new UsageError(missing.join('\n'));
+  await installPrerequisites(['integration']);
   const results = await ours(options, chosen);
   const measured = measuredOf(options, chosen, results, await theirs(options, chosen));
   const { cpu, cores, memoryGb, node, redis } = machine();
