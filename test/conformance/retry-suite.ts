@@ -47,7 +47,10 @@ export function retrySuite(client: () => Redis): void {
         throw new BrokerUnavailable('the broker did not answer');
       };
       const results = { db: 0, prefix: '', expiresSeconds: 60 };
-      const worker = await consume({ results, courier: { send, hasTag: () => false } });
+      const worker = await consume({
+        results,
+        courier: { send, sendDue: () => Promise.resolve([]), hasTag: () => false },
+      });
       const retry = retryOf('carried');
       await expect(worker.settle([retry])).rejects.toThrow('did not answer');
       await worker.settle([retry]);
