@@ -27,7 +27,9 @@ async function startPod(...sending: readonly string[]): Promise<(...lines: reado
   const send = (...lines: readonly string[]): Promise<unknown> =>
     runPython({ app, redisUrl }, ['from pods import wait', confirmed, ...lines].join('\n'));
   await redis.client().flushall();
-  pod = await startLaunched({ app, redisUrl, amqpUrl, podUid: 'pod-a', settings: { doneSeconds: 1 } });
+  // No operator runs here that would send what the worker leaves in Redis.
+  const settings = { doneSeconds: 1, leaveSeconds: 600 };
+  pod = await startLaunched({ app, redisUrl, amqpUrl, podUid: 'pod-a', settings });
   await send(...sending);
   return send;
 }
