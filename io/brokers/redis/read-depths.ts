@@ -78,7 +78,7 @@ if ARGV[3] == '1' and left >= 0 and held <= tonumber(ARGV[6]) then
   end
   local counts, order, known, unread, long = {}, {}, {}, ${othersRead}, ${longOthersRead}
   for _, tag in ipairs(redis.call('HKEYS', prefix .. 'unacked')) do
-    local owner = string.match(tag, '^arp:([^:]+:.+):%d+$')
+    local owner = string.match(tag, '^arp:([^:]+:.+):[^:]*$')
     if owner then
       if not counts[owner] then order[#order + 1] = owner end
       counts[owner] = (counts[owner] or 0) + 1
