@@ -168,6 +168,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     test('a cancel ends the tasks of a replacement', async ({ expect }) => {
       const run = await workflows.start({ chain: [{ task: 'replace', args: ['group', 'cancelled'] }] });
       await expect.poll(() => callsOf('cancelled')).toHaveLength(2);
+      await expect.poll(() => stateOf(run)).toBe('Running');
       run.configure({ cancel: true });
       expect(await run.ended).toMatchObject({ state: 'Cancelled', summary: { notStopped: [] } });
       expect((await notesOf('wait')).filter(({ attempt }) => attempt === 'Stopped')).not.toEqual([]);

@@ -128,7 +128,7 @@ describe('with an operator', () => {
     };
     await space.create('TaskQueue', name, {});
     await expect.poll(numbers, within).toEqual([0, 0]);
-    await python(...['due', 'revoked', 'stays'].map((id) => call(id, 'countdown=86400')));
+    await python(...['due', 'revoked', 'stays'].map((id, at) => call(id, `countdown=${86_400 * (at + 1)}`)));
     await sort(3);
     expect(await kubectl('get', 'queuedtasks', '-o', 'jsonpath={.items[*].taskId}')).toBe('due revoked stays');
 
