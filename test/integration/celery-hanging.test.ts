@@ -75,12 +75,13 @@ test('a worker that lost its connection while its task runs still counts as busy
   await send('busy', 'late task');
   await expect.poll(() => redis.client().llen('begun')).toBe(1);
   // Between two requests the client library connects again by itself, and the worker notices nothing.
-  const connect = async (): Promise<number> => {
-    const times = busy.output().split('Connected to').length;
-    if (times < 3) await redis.client().call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
-    return times;
+  let said = '';
+  busy.child.stderr?.on('data', (text) => (said += String(text)));
+  const connect = async (): Promise<string> => {
+    if (!said.includes('Connected to')) await redis.client().call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
+    return said;
   };
-  await expect.poll(connect, { interval: 2_000 }).toBeGreaterThanOrEqual(3);
+  await expect.poll(connect, { interval: 2_000 }).toContain('Connected to');
   const since = Date.now() / 1_000;
   await expect.poll(() => reportedAt('busy')).toBeGreaterThan(since + 3);
   for (const { child } of [busy, idle]) child.kill('SIGSTOP');

@@ -91,6 +91,13 @@ function outcomeOf(attempt: Attempt, seen: Observation, context: RecordContext):
   }
 }
 
+/** A cancel stops the tasks of a replacement. If they were the members of a chord, Celery then fails its body. */
+function wasStoppedInChord({ mayTryAgain }: Attempt, failure: Failure): boolean {
+  if (mayTryAgain) return false;
+  const { type, message } = readError(failure.exc);
+  return type === 'ChordError' && message.includes('TaskRevokedError');
+}
+
 function retrying({ state }: Slot): Outcome | undefined {
   return state === 'Retrying' ? undefined : { state: 'Retrying' };
 }
@@ -127,6 +134,7 @@ function ended(step: TaskStep, state: 'Failed' | 'Cancelled' | 'Lost' | 'Revoked
  * record of its message, and with it the flag `carried`.
  */
 function failedOrCarried(attempt: Attempt, failure: Failure, context: RecordContext): Outcome {
+  if (wasStoppedInChord(attempt, failure)) return revoked(attempt, failure);
   const { step, slot } = attempt;
   const carried = slot.carried || (step.role === 'LinkError' && !isInFlight(slot.state));
   if (carried && readError(failure.exc).type === 'ChordError') return { state: 'Succeeded', carried };

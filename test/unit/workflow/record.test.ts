@@ -232,3 +232,16 @@ describe('a decision', () => {
     expect(decide(plan, empty, [], now)).toMatchObject({ records: [], evaluation: { due: [1], stage: 'Running' } });
   });
 });
+
+test.each([
+  { cancelled: 'Cancelled', cause: "TaskRevokedError('terminated')", want: 'Cancelled' },
+  { cancelled: 'Cancelled', cause: "ValueError('no')", want: 'Failed' },
+  { cancelled: '', cause: "TaskRevokedError('terminated')", want: 'Failed' },
+])('a replacement whose chord fails by $cause is $want, with the cancel "$cancelled"', ({ cancelled, cause, want }) => {
+  const exc = json(JSON.stringify({ exc_type: 'ChordError', exc_message: [`Dependency a raised ${cause}`] }));
+  const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[1, at]]), cancelled } as Parameters<
+    typeof recordOf
+  >[1];
+  const seen = { step: 1, member: 0, attempt: 2, seen: 'Failed', failure: { ...chordError, exc } } as const;
+  expect(recordOf(plan, state, seen, context)?.slot.state).toBe(want);
+});
