@@ -25,7 +25,7 @@ export function buildAskingPod(options: InitOptions, start: Start, metadata: Kub
     name: askingContainer,
     image,
     [start.usesEntrypoint ? 'args' : 'command']: words,
-    env: variablesOf(options),
+    env: variablesOf(options, start),
     ...defined({ envFrom }),
     volumeMounts: volumes.map(({ name, mountPath }) => ({ name, mountPath })),
     securityContext: restrictedContainer,
@@ -53,11 +53,13 @@ export function buildAskingPod(options: InitOptions, start: Start, metadata: Kub
 
 /**
  * Settings may read the broker's address, which a pool gets from its connection. The connection may not exist yet. Its
- * results are left out, because they would hide the app's own store.
+ * results are left out, because they would hide the app's own store. An ENTRYPOINT may ignore its arguments and start a
+ * worker, which would take real tasks and be killed. So it gets an address that leads nowhere.
  */
-function variablesOf({ connection, pod: { env = [] } }: InitOptions): readonly object[] {
+function variablesOf({ connection, pod: { env = [] } }: InitOptions, { usesEntrypoint }: Start): readonly object[] {
+  const ofSecret = { valueFrom: { secretKeyRef: { name: connection, key: 'broker', optional: true } } };
   const ofPool = [
-    { name: 'CELERY_BROKER_URL', valueFrom: { secretKeyRef: { name: connection, key: 'broker', optional: true } } },
+    { name: 'CELERY_BROKER_URL', ...(usesEntrypoint ? { value: 'redis://broker.invalid:6379/0' } : ofSecret) },
     ...['USER', 'LOGNAME'].map((name) => ({ name, value: 'celery' })),
   ];
   return [...ofPool.filter(({ name }) => !env.some((given) => given.name === name)), ...env];

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { checkManifests } from '#cli/check/check-manifests.ts';
 import type { AppDescription } from '#cli/kubectl/init/app-description.ts';
 import { appManifests } from '#cli/kubectl/init/app-manifests.ts';
+import { buildAskingPod } from '#cli/kubectl/init/asking-pod.ts';
 import { readInitOptions } from '#cli/kubectl/init/init-options.ts';
 import { fieldsOf } from '#cli/manifest/manifest.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
@@ -118,4 +119,10 @@ test.each([
   { options: { timeout: 'soon' }, says: '--timeout soon is no duration' },
 ])('init refuses before it starts a pod: $says', ({ options, says }) => {
   expect(() => optionsOf(options)).toThrow(says);
+});
+
+test.each([true, false])('only a pod without the ENTRYPOINT learns where the broker is: %s', (usesEntrypoint) => {
+  const start = { python: ['python'], usesEntrypoint, namespaceChoosesUser: false };
+  const pod = buildAskingPod(optionsOf({}), start, { name: 'ask' });
+  expect(JSON.stringify(pod).includes('secretKeyRef')).toBe(!usesEntrypoint);
 });
