@@ -14,7 +14,8 @@ import time
 from typing import Any, Callable
 
 from amqp.exceptions import MessageNacked, NotFound
-from kombu import Producer
+from celery.app.amqp import AMQP
+from kombu import Connection, Producer
 from kombu.exceptions import OperationalError
 from redis.exceptions import DataError, NoPermissionError
 
@@ -29,22 +30,29 @@ LEAVE_AFTER_SECONDS = 10
 FOLLOW_SECONDS = 5
 PAUSE_STEP_SECONDS = 0.2
 LONGEST_PAUSE_SECONDS = 2
+# If one queue of an exchange is full, the others get a copy with each attempt.
+MOST_REFUSALS = 30
 
 
 class PatientSending:
-    def __init__(self, books: Books, is_rabbitmq: bool, leave_after_seconds: float | None) -> None:
+    def __init__(self, books: Books, rabbitmq_url: str | None, leave_after_seconds: float | None) -> None:
         self._books = books
-        self._leave_after_seconds = (leave_after_seconds or LEAVE_AFTER_SECONDS) if is_rabbitmq else math.inf
+        self._rabbitmq = _place_of(Connection(rabbitmq_url)) if rabbitmq_url else None
+        self._leave_after_seconds = (leave_after_seconds or LEAVE_AFTER_SECONDS) if rabbitmq_url else math.inf
         # By queue, when RabbitMQ last failed to take a message that was then left. A success removes the entry.
         self._left_at: dict[str, float] = {}
 
-    def make_sender(self, create_sender: Callable[..., Any], *args: Any) -> Callable[..., Any]:
-        send = create_sender(*args)
+    def make_sender(self, create_sender: Callable[..., Any], amqp: AMQP) -> Callable[..., Any]:
+        send = create_sender(amqp)
+        retries_by_default = amqp.app.conf.task_publish_retry
 
         def send_patiently(producer: Producer, *args: Any, **options: Any) -> Any:
-            # A call that says by itself how long to try gets what it asks for.
-            is_own = options.get('retry') is False or options.get('retry_policy')
-            return send(producer if is_own else _PatientProducer(producer, self), *args, **options)
+            # An app or a call that says by itself how long to try gets what it asks for.
+            retries = retries_by_default if options.get('retry') is None else options['retry']
+            is_own = not retries or options.get('retry_policy')
+            # The operator would send a message for another broker to that of the pool.
+            is_elsewhere = self._rabbitmq is not None and _place_of(producer.connection) != self._rabbitmq
+            return send(producer if is_own or is_elsewhere else _PatientProducer(producer, self), *args, **options)
 
         return send_patiently
 
@@ -52,12 +60,13 @@ class PatientSending:
         queue, began = options.get('routing_key') or '', time.monotonic()
         if began - self._left_at.get(queue, -math.inf) < FOLLOW_SECONDS and self._leave(body, options):
             return None
-        pause = 0.0
+        pause, refusals = 0.0, 0
         while True:
             try:
                 sent = _publish_once(producer, body, options)
             except Exception as error:
-                if not _may_pass(error, producer):
+                refusals += isinstance(error, MessageNacked) and bool(options.get('exchange'))
+                if not _may_pass(error, producer) or refusals > MOST_REFUSALS:
                     raise
                 _disconnect(producer)
                 is_late = queue in self._left_at or time.monotonic() - began >= self._leave_after_seconds
@@ -96,6 +105,12 @@ class _PatientProducer:
             return _publish_once(self._producer, body, options)  # Celery keeps an event that it cannot send.
         self._has_sent = True
         return self._sending.publish(self._producer, body, options)
+
+
+def _place_of(connection: Connection) -> tuple[object, ...]:
+    """kombu fills in the usual port, and the address of localhost, when it connects."""
+    host = '127.0.0.1' if connection.hostname == 'localhost' else connection.hostname
+    return host, None if connection.port in (5671, 5672) else connection.port, connection.virtual_host or '/'
 
 
 def _publish_once(producer: Producer, body: object, options: dict[str, Any]) -> Any:

@@ -40,7 +40,8 @@ class WorkerParts:
         self.work = WorkDone()
         self.values = _value_store_of(pod)
         self.screening = Screening(books)
-        self.sending = PatientSending(books, servers.is_rabbitmq, pod.options.get('leaveSeconds'))
+        rabbitmq_url = servers.broker_url if servers.is_rabbitmq else None
+        self.sending = PatientSending(books, rabbitmq_url, pod.options.get('leaveSeconds'))
         orders, isolation = Orders(), Isolation(books)
         self.intake: Intake = (
             RabbitIntake(pod, books, orders, isolation)

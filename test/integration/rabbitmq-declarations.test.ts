@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { judgeSettingsSafe, type Concerns } from '#operator/conditions/settings-safe.ts';
 import { runPython } from '../support/celery.ts';
 import { untilCondition } from '../support/conditions.ts';
@@ -69,8 +70,10 @@ test.each(['5.7.0', '5.2.7'] as const)(
   },
 );
 
-test('a pod that only hands a message back does not use up the delivery limit of its queue', async () => {
-  const args = { 'x-queue-type': 'quorum', 'x-delivery-limit': 1 };
+test('a pod that only hands a message back does not use up the delivery limit of its queue, and a task does', async () => {
+  const deadLetters = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'given-up' };
+  const args = { 'x-queue-type': 'quorum', 'x-delivery-limit': 1, ...deadLetters };
+  await rabbit.manage('PUT', '/queues/VHOST/given-up', { durable: true });
   await rabbit.manage('PUT', '/queues/VHOST/limited', { durable: true, arguments: args });
   const place = {
     app: new URL('celery/sending.py', import.meta.url).pathname,
@@ -81,7 +84,12 @@ test('a pod that only hands a message back does not use up the delivery limit of
   onTestFinished(() => pod.stop(0));
   await runPython(
     place,
-    "app.send_task('hand back', [4], task_id='back', queue='limited', declare=[], compression='gzip')",
+    `app.send_task('hand back', [4, True], task_id='back', queue='limited', declare=[], compression='gzip')
+app.send_task('hand back', [4, False], task_id='rejecting', queue='limited', declare=[])`,
   );
   await expect.poll(() => resultOf('back')).toContain('"result": "redelivered"');
+  const transport = openAmqp({ address: rabbit.address, name: 'test' });
+  onTestFinished(() => transport.close());
+  await expect.poll(async () => (await transport.waiting(['given-up'])).get('given-up')).toBe(1);
+  expect(await resultOf('rejecting')).toBeNull();
 });

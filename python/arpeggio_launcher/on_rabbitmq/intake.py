@@ -221,4 +221,5 @@ def _returns_of(request: Request) -> int:
 
 def _give_back(request: Request) -> None:
     state.task_ready(request)
+    request.message.is_unbegun = True  # See `send_anew.py`.
     request.message.reject(requeue=True)

@@ -17,12 +17,13 @@ from ..shared_with_operator import SENT_ANEW_HEADER
 from .held_messages import sendable_headers
 
 CONFIRM_SECONDS = 5
-PROPERTIES = ('correlation_id', 'reply_to', 'priority')
+PROPERTIES = ('correlation_id', 'reply_to', 'priority', 'message_id', 'type')
 
 
 def return_or_send_anew(reject: Callable[..., None], message: Message, requeue: bool = False) -> None:
-    # Without its connection, RabbitMQ has returned the message already.
-    if not (requeue and message.headers.get('x-delivery-count') and message.channel.connection):
+    # A task that rejects its own message must meet the delivery limit, or it would repeat for ever. Without its
+    # connection, RabbitMQ has returned the message already.
+    if not (hasattr(message, 'is_unbegun') and message.headers.get('x-delivery-count') and message.channel.connection):
         return reject(message, requeue)
     try:
         _send_copy(message)
@@ -42,7 +43,8 @@ def note_sent_anew(make: Callable[..., None], message: Message, *args: Any, **kw
 
 def _send_copy(message: Message) -> None:
     # While the worker's own connection waited for the confirmation, it would deliver further messages.
-    with message.channel.connection.client.clone() as connection:
+    connection = message.channel.connection.client.clone()
+    try:
         connection.ensure_connection(max_retries=0)
         Producer(connection).publish(
             message.body,
@@ -53,3 +55,7 @@ def _send_copy(message: Message) -> None:
             timeout=CONFIRM_SECONDS,
             **{name: message.properties[name] for name in PROPERTIES if message.properties.get(name) is not None},
         )
+    except Exception:
+        connection.collect(socket_timeout=CONFIRM_SECONDS)  # A server in alarm would never answer a close.
+        raise
+    connection.release()

@@ -77,7 +77,7 @@ def fault_in(message: Message) -> Fault | None:
         return Fault('MalformedBody', f'body cannot be read as {_short(message.content_type)}')
     if isinstance(body, (str, bytes)) and message.content_type != JSON:
         return _unaccepted(message)
-    return _fault_in_headers(headers_of(message)) or _fault_in_body(body)
+    return _fault_in_headers(headers_of(message), needs_id=not isinstance(body, dict)) or _fault_in_body(body)
 
 
 def headers_of(message: Message) -> dict[str, Any]:
@@ -92,11 +92,11 @@ def _unaccepted(message: Message) -> Fault:
     return Fault('UnsupportedContentType', f'{said}: {way}')
 
 
-def _fault_in_headers(headers: dict[str, Any]) -> Fault | None:
+def _fault_in_headers(headers: dict[str, Any], needs_id: bool) -> Fault | None:
     if not headers.get('task') or not isinstance(headers['task'], str):
         return Fault('MissingHeader', 'headers.task is not a string: the message is no task')
-    # Some serializers carry a UUID as it is.
-    if not headers.get('id') or isinstance(headers['id'], (list, dict, int, float)):
+    # Celery also runs a task whose id is a UUID or a number, and in protocol 1 one without an id.
+    if (needs_id and headers.get('id') in (None, '')) or isinstance(headers.get('id'), (list, dict)):
         return Fault('MissingHeader', 'headers.id is not a string')
     for name in ('eta', 'expires'):
         if headers.get(name) is not None and not _is_date(headers[name], is_timed=name == 'eta'):
@@ -129,7 +129,7 @@ def _fault_in_body(body: object) -> Fault | None:
     if not isinstance(body, (list, tuple)) or len(body) != 3:
         return Fault('MalformedBody', 'body is not an array of three items')
     args, kwargs, embed = body
-    if not isinstance(args, (list, tuple)):
+    if not isinstance(args, (list, tuple)) and args != {}:  # Some encoders write an empty array so.
         return Fault('MalformedBody', 'body[0] is not an array')
     if not hasattr(kwargs, 'items'):
         return Fault('MalformedBody', 'body[1] is not an object')

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from celery import Celery, Task
 from celery.exceptions import Reject
+from celery.worker import state
 from kombu import Exchange, Queue
 
 app = Celery('sending')
@@ -43,8 +44,10 @@ returns: list = []
 
 
 @app.task(name='hand back', bind=True)
-def hand_back(self: Task, times: int) -> str:
-    if len(returns) < times:
+def hand_back(self: Task, times: int, as_launcher: bool) -> str:
+    if returns.count(self.request.id) < times:
         returns.append(self.request.id)
+        if as_launcher:  # The launcher marks a message so when it has no free slot for it.
+            state.requests[self.request.id].message.is_unbegun = True
         raise Reject(requeue=True)
     return 'redelivered' if self.request.delivery_info['redelivered'] else 'new'

@@ -1,0 +1,28 @@
+from types import SimpleNamespace
+
+import pytest
+from celery import Celery
+from kombu import Connection
+
+from arpeggio_launcher.patient_sending import PatientSending
+
+OWN = 'amqp://rabbit.invalid/shop'
+
+
+@pytest.mark.parametrize(
+    ('url', 'app_retries', 'options', 'is_patient'),
+    [
+        (OWN, True, {}, True),
+        (OWN, True, {'retry': False}, False),
+        ('amqp://rabbit.invalid:5672/shop', True, {}, True),
+        (OWN, False, {}, False),
+        (OWN, False, {'retry': True}, True),
+        ('amqp://rabbit.invalid/other', True, {}, False),
+    ],
+)
+def test_only_a_call_to_the_own_broker_that_may_retry_waits_for_it(url, app_retries, options, is_patient):
+    app = Celery(set_as_current=False)
+    app.conf.task_publish_retry = app_retries
+    send = PatientSending(None, OWN, None).make_sender(lambda _: lambda producer, **_options: producer, app.amqp)
+    given = SimpleNamespace(connection=Connection(url))
+    assert (send(given, **options) is not given) == is_patient
