@@ -9,7 +9,8 @@ const shape = new RegExp(`^[^${refused}-]( *[^${refused}])*$`);
 
 /** On Redis a queue is a key, beside those of Arpeggio and kombu. */
 const ownKey = /^(arp|unacked|unacked_index|unacked_mutex):/;
-const isOwnKey = 'may not begin like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:)';
+const isOwnKey =
+  'may not begin like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:); choose another';
 
 /** The name of a queue in the broker. */
 export const queueName = () =>

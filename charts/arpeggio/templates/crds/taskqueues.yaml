@@ -125,7 +125,7 @@ spec:
                   pattern: ^[^\x00-\x20\x7f,*?$"\\-]( *[^\x00-\x20\x7f,*?$"\\])*$
                   x-kubernetes-validations:
                     - rule: '!self.matches(''^(arp|unacked|unacked_index|unacked_mutex):'')'
-                      message: may not begin like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:)
+                      message: may not begin like the keys of the workers (arp:, unacked:, unacked_index:, unacked_mutex:); choose another
                   nullable: true
                 queueType:
                   description: 'Only for RabbitMQ: the type of the queue, if the operator has to create it. The default is that of the virtual host, usually classic. Celery applications must declare the same type.'
