@@ -281,3 +281,72 @@ describe('a revoke of a given id', () => {
     expect(await site.ends('a', 'b')).toEqual([1, 2]);
   });
 });
+
+describe('a waiting task for which a worker stores REVOKED without having it', () => {
+  const revoked = 'REVOKED TaskRevokedError';
+  /** Celery's workers do this for every id that they are told to revoke, whichever queues they serve. */
+  const storeRevoked = (site: Site, id: string) => site.revoke({ id, task: 'add', args: [], raw: '' }, 'revoked');
+
+  /** Its broker answers a withdrawal only after `answer` was called. */
+  async function withSlowBroker(spec: object) {
+    const site = new Site();
+    const { broker } = site.ports();
+    const { promise, resolve } = Promise.withResolvers<undefined>();
+    const searched: string[] = [];
+    const withdraw: typeof broker.withdraw = (queue, ids) => {
+      searched.push(queue);
+      return promise.then(() => broker.withdraw(queue, ids));
+    };
+    const driver = await site.send(await site.engine({ broker: { ...broker, withdraw } }), planWithIds(spec));
+    return { site, driver, searched, answer: () => resolve(undefined) };
+  }
+
+  test.each(['before', 'after'])('leaves its queue if the operator hears the revoke %s that', async (when) => {
+    const { site, driver } = await begun({ chain: [task('a'), task('b')] });
+    if (when === 'before') site.heard.add(['a'], { atMs: site.clock.nowMs(), terminates: false });
+    await storeRevoked(site, 'a');
+    await (when === 'after' ? site.clientRevokes('a') : site.clock.turn(100));
+    expect([site.waiting, await site.ends('a', 'b'), driver.isConcluded]).toEqual([[], [revoked, revoked], true]);
+  });
+
+  test('leaves its queue if no operator ran at that time', async () => {
+    const { site, engine, plan } = await begun(task('a'));
+    engine.close();
+    await storeRevoked(site, 'a');
+    const driver = await site.send(await site.open(), plan);
+    await site.clock.turn(6_000);
+    expect([site.waiting, driver.isConcluded]).toEqual([[], true]);
+  });
+
+  test('leaves its queue in a written Workflow too, and other tasks stay', async () => {
+    const site = new Site();
+    await site.begin(await site.engine(), { group: [task('a'), task('b')] });
+    const [a, b] = [site.take(), site.take()];
+    site.waiting.push(a.raw, b.raw);
+    await storeRevoked(site, a.id);
+    expect(site.waiting).toEqual([b.raw]);
+  });
+
+  test('shares a search of the queue with others', async () => {
+    const ids = ['a', 'b', 'c', 'd'];
+    const { site, driver, searched, answer } = await withSlowBroker({ group: ids.map((id) => task(id)) });
+    for (const id of [...ids, ...ids]) await storeRevoked(site, id);
+    answer();
+    await site.clock.turn(100);
+    expect([site.waiting, searched.length, driver.isConcluded]).toEqual([[], 2, true]);
+  });
+
+  test('ends also if the broker refuses to give it back', async () => {
+    const site = new Site();
+    const broker = { ...site.ports().broker, withdraw: () => Promise.reject(new Error('down')) };
+    const driver = await site.send(await site.engine({ broker }), planWithIds(task('a')));
+    await storeRevoked(site, 'a');
+    expect(driver.isConcluded).toBe(true);
+  });
+
+  test.each(['expired', 'terminated'])('differs from one that was %s, which needs no search', async (why) => {
+    const { site, driver, searched } = await withSlowBroker(task('a'));
+    await site.revoke(site.take(), why);
+    expect([searched, driver.isConcluded]).toEqual([[], true]);
+  });
+});

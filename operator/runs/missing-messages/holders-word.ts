@@ -10,6 +10,7 @@ import { notesOf } from '../ports/attempt-notes.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
+import { RevokedMessages } from '../stopping/revoked-messages.ts';
 
 export interface HoldersWordParts {
   readonly find: (run48: string) => DrivenRun | undefined;
@@ -28,16 +29,18 @@ export interface Unaccounted {
 
 /**
  * Takes in what workers of pools say about the attempts that they have (`core/attempts/attempt-note.ts`). Their word
- * comes before anything that is inferred from queues or from silence. Other workers write no notes, so for their tasks
- * nothing happens here.
+ * comes before anything that is inferred from queues or from silence. Other workers write no notes, so their results
+ * always count.
  */
 export class HoldersWord {
   readonly #ports: Pick<RunPorts, 'results' | 'log'>;
   readonly #parts: HoldersWordParts;
+  readonly #revoked: RevokedMessages;
 
-  constructor(ports: Pick<RunPorts, 'results' | 'log'>, parts: HoldersWordParts) {
+  constructor(ports: Pick<RunPorts, 'results' | 'broker' | 'log'>, parts: HoldersWordParts) {
     this.#ports = ports;
     this.#parts = parts;
+    this.#revoked = new RevokedMessages(ports, parts.find);
   }
 
   /** Takes in the text of a result or of a note. */
@@ -86,7 +89,11 @@ export class HoldersWord {
   async #hearRevoked(id: string, text: string): Promise<void> {
     const [note] = await notesOf(this.#ports, [id]);
     // Nobody repeats Replaced, so only the grace period of a cancel bounds the wait for its tasks.
-    if (!(this.#isBeingStopped(id) ? goesOn(note) : note?.attempt === 'Begun')) this.#parts.deliver(id, text);
+    if (this.#isBeingStopped(id) ? goesOn(note) : note?.attempt === 'Begun') return;
+    // The message goes first: once its step has ended, no operator looks for it.
+    const search = goesOn(note) ? undefined : this.#revoked.takeBack(id, text);
+    if (search !== undefined) await search;
+    this.#parts.deliver(id, text);
   }
 
   #isBeingStopped(id: string): boolean {

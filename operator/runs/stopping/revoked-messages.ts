@@ -1,0 +1,64 @@
+import { decodeTaskId } from '#core/base/task-id.ts';
+import { stepAt } from '#core/canvas/plan.ts';
+import { decodeResultMeta } from '#core/celery/result-meta.ts';
+import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
+import { readError } from '#core/workflow/state/failure.ts';
+import { isCalledOff } from '#core/workflow/state/given-up.ts';
+import { taskSlotOf } from '#core/workflow/state/layout.ts';
+import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
+import type { RunPorts } from '../ports/run-ports.ts';
+import type { DrivenRun } from '../run/driven-run.ts';
+import type { Outstanding } from '../run/outstanding.ts';
+import { withdraw } from './withdraw.ts';
+
+/**
+ * Takes back the messages of tasks for which a worker stored REVOKED. Celery's workers do that also for a task that
+ * waits in a queue which they do not serve. A worker that starts later may not know of the revoke, and would run it.
+ */
+export class RevokedMessages {
+  readonly #ports: Pick<RunPorts, 'broker' | 'log'>;
+  readonly #find: (run48: string) => DrivenRun | undefined;
+  /** Attempts that are revoked during one search of the queues share the next. */
+  readonly #next = new Map<string, Outstanding>();
+  #searched: Promise<unknown> = Promise.resolve();
+
+  constructor(ports: Pick<RunPorts, 'broker' | 'log'>, find: (run48: string) => DrivenRun | undefined) {
+    this.#ports = ports;
+    this.#find = find;
+  }
+
+  /** Takes in a stored REVOKED. Returns the search for its message, or undefined if none is needed. */
+  takeBack(id: string, text: string): Promise<unknown> | undefined {
+    const waiting = mayBeUnheld(text) ? this.#waiting(id) : undefined;
+    if (waiting === undefined) return undefined;
+    const search = (): Promise<unknown> => {
+      const all = [...this.#next.values()];
+      this.#next.clear();
+      return withdraw(all, this.#ports);
+    };
+    if (this.#next.size === 0) this.#searched = this.#searched.then(search, search);
+    this.#next.set(id, waiting);
+    return this.#searched;
+  }
+
+  /** The attempt in flight that has this id. One that is called off is left to `Cancellation`. */
+  #waiting(id: string): Outstanding | undefined {
+    const fields = decodeTaskId(id);
+    const driver = fields === undefined ? undefined : this.#find(fields.run48);
+    if (fields === undefined || driver === undefined) return undefined;
+    const { identity, view } = driver.run;
+    const at = taskSlotOf(view.plan, view.state.maps, fields);
+    if (at === undefined || isCalledOff(view.plan, view.state, fields)) return undefined;
+    const slot = readSlot(view.state.slots, at);
+    const place = { step: fields.step, member: fields.member, attempt: slot.attempt };
+    if (!isInFlight(slot.state) || taskIdOf(identity, place) !== id) return undefined;
+    const { role } = stepAt(view.plan, place.step);
+    return { driver, role, slot: at, ...place, id, messageId: messageIdOf(identity, place, slot) };
+  }
+}
+
+/** The other reasons, `expired` and `terminated`, come only from the worker that had the message. */
+function mayBeUnheld(text: string): boolean {
+  const stored = decodeResultMeta(text);
+  return stored.ok && readError(stored.value.resultText).message === 'revoked';
+}
