@@ -213,6 +213,7 @@ def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:
     yield wrap('kombu.pidbox:Mailbox.get_queue', make_exclusive)
     yield wrap('kombu.pidbox:Mailbox.get_reply_queue', make_exclusive)
     yield rely_on('kombu:Consumer._basic_consume')
+    yield rely_on('kombu.transport.pyamqp:Channel._on_basic_cancel_ok')
     yield rely_on('celery.worker.state:task_reserved')
 
 

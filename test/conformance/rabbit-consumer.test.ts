@@ -244,6 +244,29 @@ describe('a worker on RabbitMQ', () => {
     await expect(worker.claim(1)).rejects.toMatchObject({ name: 'BrokerUnavailable' });
   });
 
+  test.each([
+    ['with a result', {}],
+    ['without a result', { results: [], endsUnproven: true }],
+  ])('drops a message whose connection broke as it arrived, if its copy has ended %s', async (_how, end) => {
+    const { queue, transport, open, left } = await place();
+    const [worker, other] = [await open('pod-v'), await open('pod-w')];
+    await transport.publish([message(queue, queue)]);
+    const enter = Reflect.get<MessageBooks, 'enter'>(MessageBooks.prototype, 'enter');
+    const late = vi.spyOn(MessageBooks.prototype, 'enter').mockImplementation(async function (this: MessageBooks, all) {
+      if (all.length === 0) return [];
+      late.mockRestore();
+      await worker.transport.close();
+      await expect.poll(left).toBe(1);
+      const [copy] = await other.claim(1);
+      await other.settle([ended(copy, end)]);
+      return enter.call(this, all);
+    });
+    expect(await worker.claim(1).finally(() => late.mockRestore())).toEqual([]);
+    // A new call with the same id runs.
+    await transport.publish([message(queue, queue)]);
+    expect(idsOf(await other.claim(1))).toEqual([queue]);
+  });
+
   test('makes the queue of a next step that nobody has declared, as Celery does', async () => {
     const { queue, transport, open } = await place();
     const worker = await open('pod-g');

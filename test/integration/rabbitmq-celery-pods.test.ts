@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
@@ -8,6 +8,7 @@ import { runPython, type CeleryRelease } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
+import { openTcpSwitch } from '../support/tcp-switch.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
 const server = redisOfFile();
@@ -201,6 +202,38 @@ test.each(['prefork', 'threads'] as const)(
     await until(async () => expect((await begun()).toSorted()).toEqual(['one', 'three', 'two']));
     await until(async () => expect((await read('pod-a', 'pod-b')).taken).toEqual([]));
     expect(await begun()).toHaveLength(3);
+  },
+);
+
+test.each([
+  ['5.7.0', 'still runs'],
+  ['5.2.7', 'has ended'],
+] as const)(
+  'a task of %s whose connection broke as it arrived does not begin if its copy %s, but a new call with its id does',
+  async (release, copy) => {
+    const { client, queue, other, start, send, begun, read } = lab();
+    const link = await openTcpSwitch(rabbit.address.port);
+    onTestFinished(link.close);
+    const amqpUrl = rabbit.url.replace(`:${rabbit.address.port}/`, `:${link.port}/`);
+    const options = { release, pool: 'threads', concurrency: 2 } as const;
+    const untilIdle = () => until(async () => expect((await read('pod-a', 'pod-b')).taken).toEqual([]));
+    await start('pod-a', { ...options, amqpUrl, env: { STALL_AT_RECEIPT: '1' } });
+    await send(['wait', 'one']);
+    await until(async () => expect(await client.exists('stalled')).toBe(1));
+    link.pointAt(rabbit.address.port);
+    await start('pod-b', { ...options, queues: [queue] });
+    await until(async () => expect(await begun()).toEqual(['one']));
+    if (copy === 'has ended') await client.set('open', '1').then(untilIdle);
+
+    await client.set('go on', '1');
+    // Only pod-a serves this queue, and takes from it when it has dealt with the first message.
+    await send(['wait', 'two', other]);
+    await until(async () => expect(await begun()).toContain('two'));
+    await client.set('open', '1').then(untilIdle);
+    expect(await begun()).toEqual(['one', 'two']);
+
+    await send(['wait', 'one']);
+    await until(async () => expect(await begun()).toEqual(['one', 'two', 'one']));
   },
 );
 

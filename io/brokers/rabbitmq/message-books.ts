@@ -14,6 +14,8 @@ export interface TaggedMessage {
   readonly text: string;
   /** It may have been delivered, or sent, more than once. */
   readonly isAgain: boolean;
+  /** Asks whether RabbitMQ still counts it as delivered to this worker. */
+  readonly isStillOurs?: () => Promise<boolean>;
 }
 
 /**
@@ -23,7 +25,7 @@ export interface TaggedMessage {
  */
 export type Verdict = 'Run' | 'Withdrawn' | 'Copy' | 'Ended' | 'Shut';
 
-const verdicts: readonly Verdict[] = ['Run', 'Withdrawn', 'Copy', 'Ended', 'Shut'];
+const verdicts = ['Run', 'Withdrawn', 'Copy', 'Ended', 'Shut', 'Unsure'] as const;
 
 /**
  * Records messages in the same way as `claimScript`. An entry of the index counts only while its tag is in `unacked`, so
@@ -31,8 +33,8 @@ const verdicts: readonly Verdict[] = ['Run', 'Withdrawn', 'Copy', 'Ended', 'Shut
  *
  * KEYS: unacked, unacked_index, the index of tags by attempt, the marks, the rules, the retried attempts, the key that
  * makes this pod rest. ARGV: for each message its tag, its attempt, its id or nothing, its result's key or nothing, its
- * entry, its queue, and 1 if it may have come before. A message that comes for the first time is a new call, also with an
- * id that was used before.
+ * entry, its queue, and `Again`, `First` or `New`. A message that comes for the `First` time although its task has ended
+ * is `Unsure`: it is either a `New` call with the same id, or its connection broke and its copy has overtaken it.
  */
 const enterAll = redisScript(`${trafficFunctions}
 local time = redis.call('TIME')
@@ -46,13 +48,13 @@ local function hasEnded(key)
 end
 local answer = {}
 for i = 1, #ARGV, 7 do
-  local tag, attempt, id, result, entry, queue, isAgain = unpack(ARGV, i, i + 6)
-  if hasRetried and isAgain == '' then redis.call('ZREM', KEYS[6], attempt) end
+  local tag, attempt, id, result, entry, queue, arrival = unpack(ARGV, i, i + 6)
+  if hasRetried and arrival == 'New' then redis.call('ZREM', KEYS[6], attempt) end
   local holder = redis.call('HGET', KEYS[3], attempt)
   if holder and holder ~= tag and redis.call('HEXISTS', KEYS[1], holder) == 1 then
     answer[#answer + 1] = 2
-  elseif (result ~= '' and hasEnded(result)) or (hasRetried and redis.call('ZSCORE', KEYS[6], attempt)) then
-    answer[#answer + 1] = 3
+  elseif (arrival ~= 'New' and result ~= '' and hasEnded(result)) or (hasRetried and redis.call('ZSCORE', KEYS[6], attempt)) then
+    answer[#answer + 1] = arrival == 'First' and 5 or 3
   elseif (rests or hasRules) and redis.call('HEXISTS', KEYS[1], tag) == 0 and (rests or startsOf(KEYS[5], queue, time) <= 0) then
     answer[#answer + 1] = 4
   else
@@ -143,21 +145,15 @@ export class MessageBooks {
 
   /** Records messages, and says of each what to do with it. May be repeated after an error. */
   async enter(messages: readonly TaggedMessage[]): Promise<readonly Verdict[]> {
-    if (messages.length === 0) return [];
-    const { client, keys, podUid } = this.#options;
-    const args = messages.flatMap(({ tag, queue, text, isAgain }) => {
-      const id = messageId(text) ?? '';
-      const result = isAgain && id !== '' && endsWithResult(text) ? this.#resultPrefix + id : '';
-      return [tag, attemptOf({ tag, text }), id, result, heldEntry({ queue, text }), queue, isAgain ? '1' : ''];
+    const found = await this.#enter(messages, 'First');
+    const unsure = messages.filter((_each, index) => found[index] === 'Unsure');
+    const areOurs = await Promise.all(unsure.map(async ({ isStillOurs }) => (await isStillOurs?.()) ?? true));
+    const newCalls = unsure.filter((_each, index) => areOurs[index]);
+    const ofNewCalls = await this.#enter(newCalls, 'New');
+    return messages.map((each, index) => {
+      const verdict = ofNewCalls[newCalls.indexOf(each)] ?? found[index] ?? 'Run';
+      return verdict === 'Unsure' ? 'Ended' : verdict;
     });
-    const answer = await answered(
-      enterAll.run(
-        client,
-        [keys.unacked, keys.unackedIndex, keys.attempts, keys.marked, keys.traffic, keys.retried, keys.rest(podUid)],
-        args,
-      ),
-    );
-    return (answer as readonly number[]).map((verdict) => verdicts[verdict] ?? 'Run');
   }
 
   /**
@@ -201,6 +197,32 @@ export class MessageBooks {
     const tags = messages.map(({ tag }) => tag);
     await answered(removeAll.run(client, [keys.unacked, keys.unackedIndex], tags));
     await this.forget(messages);
+  }
+
+  async #enter(messages: readonly TaggedMessage[], arrival: 'First' | 'New'): Promise<(Verdict | 'Unsure')[]> {
+    if (messages.length === 0) return [];
+    const { client, keys, podUid } = this.#options;
+    const args = messages.flatMap(({ tag, queue, text, isAgain }) => {
+      const id = messageId(text) ?? '';
+      const result = id !== '' && (!isAgain || endsWithResult(text)) ? this.#resultPrefix + id : '';
+      return [
+        tag,
+        attemptOf({ tag, text }),
+        id,
+        result,
+        heldEntry({ queue, text }),
+        queue,
+        isAgain ? 'Again' : arrival,
+      ];
+    });
+    const answer = await answered(
+      enterAll.run(
+        client,
+        [keys.unacked, keys.unackedIndex, keys.attempts, keys.marked, keys.traffic, keys.retried, keys.rest(podUid)],
+        args,
+      ),
+    );
+    return (answer as readonly number[]).map((verdict) => verdicts[verdict] ?? 'Run');
   }
 
   async #change(script: RedisScript, messages: readonly Pick<TaggedMessage, 'tag' | 'text'>[]): Promise<void> {

@@ -115,6 +115,16 @@ export class QueueTap {
     void this.#listening.then(giveBack);
   }
 
+  /** Asks the server, by ending a consumer that never existed: a connection may be dead long before it says so. */
+  async stillHas(delivery: AmqpDelivery): Promise<boolean> {
+    try {
+      await this.#origins.get(delivery)?.channel.cancel('arpeggio-probe');
+      return this.#origins.has(delivery);
+    } catch {
+      return false;
+    }
+  }
+
   release(delivery: AmqpDelivery, how: 'Done' | 'Back'): void {
     const origin = this.#origins.get(delivery);
     // The server has already returned what came on a channel that is closed.

@@ -245,7 +245,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     const tag = `${tagHead(this.incarnation)}${queue}:${this.#number}`;
     this.#number += 1;
     const isAgain = isRedelivered || text.includes('"redelivered":true');
-    return this.#keep({ tag, queue, text, isAgain, delivery });
+    return this.#keep({ tag, queue, text, isAgain, delivery, isStillOurs: () => this.#feed.stillHas(delivery) });
   }
 
   #keep(message: Omit<Taken, 'atMs'>): Taken {

@@ -3,6 +3,10 @@
 A message stays unacknowledged until its task has ended, so RabbitMQ itself returns what a gone worker had. The books
 say who runs it. A message that comes a second time waits while they name somebody else: either that worker lives and
 only lost its connection, or the operator will close its books and record the death.
+
+If a connection breaks before the message is in the books, the copy may begin first. The overtaken message looks like a
+new call with the same id, except that its channel is dead. So once a copy has begun, an equal message waits until
+RabbitMQ has answered on its channel.
 """
 
 from __future__ import annotations
@@ -25,9 +29,13 @@ from ..dead_letters import message_in
 from ..servers import REDIS_ERRORS
 from ..suspects.losses import count_in
 from .beat_copies import is_second_copy
+from .channel_probe import ChannelProbe
 
 # The marks of ended tasks, by the time until which a copy must not run. Only Celery workers write this key.
 DONE_KEY = 'arp:done'
+# Followed by a mark: how many copies of that message have begun.
+COPIES_KEY = 'arp:copies-begun:'
+COPIES_SECONDS = 600
 # Stands between the tag and the digest in the mark of a message.
 BEFORE_DIGEST = '#'
 # Together with the body, these headers tell a task from its replacement, which has the same id and retries.
@@ -38,19 +46,34 @@ LOST_ACK_SECONDS = 86_400
 # A connection without an answer is given up by then.
 UNSURE_SECONDS = 120
 
-LOOK_UP = """
-local ownBooks, done, allBooks, lost = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-local startOfBooks, tag, releasedTag, now = ARGV[1], ARGV[2], ARGV[3], tonumber(ARGV[4])
-local hasDigests, mark = ARGV[5], ARGV[6]
-local function has(member) return (tonumber(redis.call('ZSCORE', done, member)) or 0) > now end
-if has(mark) or (has(tag) and not has(hasDigests)) then return {'Done', ''} end
-for _, name in ipairs(redis.call('HKEYS', allBooks)) do
-  local books = startOfBooks .. name
-  if books ~= ownBooks and redis.call('HEXISTS', books, tag) + redis.call('HEXISTS', books, releasedTag) > 0 then
-    return {'Held', ''}
+# With an entry, a message that may run enters the books in the same step.
+JUDGE = """
+local ownBooks, index, done, allBooks, lost, copies = unpack(KEYS)
+local startOfBooks, tag, releasedTag, now, hasDigests, mark, isCopy, knownCopies, copiesSeconds, entry = unpack(ARGV)
+local function has(member) return (tonumber(redis.call('ZSCORE', done, member)) or 0) > tonumber(now) end
+local function refuse(verdict, detail)
+  -- The limits of its queue may have entered it.
+  if redis.call('HDEL', ownBooks, tag) == 1 then redis.call('ZREM', index, tag) end
+  return {verdict, detail or ''}
+end
+if isCopy == '1' then
+  if has(mark) or (has(tag) and not has(hasDigests)) then return refuse('Done') end
+  for _, name in ipairs(redis.call('HKEYS', allBooks)) do
+    local books = startOfBooks .. name
+    if books ~= ownBooks and redis.call('HEXISTS', books, tag) + redis.call('HEXISTS', books, releasedTag) > 0 then
+      return refuse('Held')
+    end
   end
 end
-return {'Run', redis.call('LINDEX', lost, -1) or ''}
+local begun = redis.call('GET', copies)
+if begun and begun ~= knownCopies then return refuse('Unsure', begun) end
+if entry == '' then return {'Run', isCopy == '1' and redis.call('LINDEX', lost, -1) or ''} end
+redis.call('HSET', ownBooks, tag, entry)
+redis.call('ZADD', index, now, tag)
+redis.call('ZREM', done, tag, mark) -- Somebody wants it to run again.
+redis.call('DEL', lost)
+if isCopy == '1' then redis.call('SET', copies, (begun or 0) + 1, 'EX', copiesSeconds) end
+return {'Run', ''}
 """
 
 
@@ -67,7 +90,7 @@ class HeldMessages:
         self._books = books
         self._done_seconds = done_seconds
         self._done_key = books.prefix + DONE_KEY
-        self._look_up = books.client.register_script(LOOK_UP)
+        self._judge = books.client.register_script(JUDGE)
         self._tags: set[str] = set()
         # The marks of the last acknowledged messages, each with its time.
         self._acknowledged: deque[tuple[float, str]] = deque(maxlen=10_000)
@@ -78,32 +101,22 @@ class HeldMessages:
         """Whether this worker runs the task of this message or of a copy, or has yet to note its end."""
         return tag_of(message) in self._tags
 
-    def judge(self, message: Message) -> Verdict:
+    def judge(self, message: Message, has_limits: bool) -> Verdict:
         """If the task may run, the headers of its message say afterwards what happened to it before."""
         if is_second_copy(self._books, message, tag_of(message)):
             return Verdict.DONE
-        if self.has(message):
+        if self.has(message) or (hasattr(message, 'probe') and not message.probe.is_answered()):
             return Verdict.HELD
-        # The operator counts no deliveries on a message that it sends again for lack of a confirmation.
-        is_resent = count_in(message.headers, shared.DELIVERIES_HEADER) == 0
-        if not (message.delivery_info.get('redelivered') or is_resent):
-            return Verdict.RUN
-        prefix, tag = self._books.prefix, tag_of(message)
-        keys = [self._books.messages_key, self._done_key, prefix + shared.BOOKS_KEY, prefix + shared.LOST_KEY + tag]
-        args = [prefix + shared.BOOK_MESSAGES_KEY, tag, tag + RELEASED, time.time()]
-        args += [tag + BEFORE_DIGEST, _mark_of(message)]
-        verdict, lost = (each.decode() for each in self._look_up(keys=keys, args=args))
-        message.headers.update(json.loads(lost or '{}'))
-        return Verdict(verdict)
+        # A message that `enter` refuses would have used up a start of its queue.
+        return self._ask_books(message) if has_limits or _may_be_copy(message) else Verdict.RUN
 
-    def enter(self, message: Message, queue: str) -> None:
-        tag, message.mark = tag_of(message), _mark_of(message)
-        with self._books.client.pipeline() as pipe:
-            pipe.zrem(self._done_key, tag, message.mark)  # Somebody wants it to run again.
-            self._books.add(pipe, tag, entry_of(message, queue))
-            pipe.delete(self._books.prefix + shared.LOST_KEY + tag).execute()
-        message.book_tag, message.entered_at = tag, time.monotonic()
-        self._tags.add(tag)
+    def enter(self, message: Message, queue: str) -> Verdict:
+        """Has the last word, because another worker may have begun the task since `judge`."""
+        verdict = self._ask_books(message, entry_of(message, queue))
+        if verdict is Verdict.RUN:
+            message.book_tag, message.entered_at = tag_of(message), time.monotonic()
+            self._tags.add(message.book_tag)
+        return verdict
 
     def remove(self, message: Message, done_seconds: float = 0) -> None:
         """`done_seconds`: for how long a copy of the message must not run."""
@@ -167,6 +180,19 @@ class HeldMessages:
                 self._settle(message, _fail_without_connection, returns)
                 message.is_settled = True
 
+    def _ask_books(self, message: Message, entry: str = '') -> Verdict:
+        books, prefix, tag, message.mark = self._books, self._books.prefix, tag_of(message), _mark_of(message)
+        keys = [books.messages_key, books.index_key, self._done_key, prefix + shared.BOOKS_KEY]
+        keys += [prefix + shared.LOST_KEY + tag, prefix + COPIES_KEY + message.mark]
+        args = [prefix + shared.BOOK_MESSAGES_KEY, tag, tag + RELEASED, time.time(), tag + BEFORE_DIGEST, message.mark]
+        args += [int(_may_be_copy(message)), getattr(message, 'known_copies', ''), COPIES_SECONDS, entry]
+        verdict, detail = (each.decode() for each in self._judge(keys=keys, args=args))
+        if verdict == 'Unsure':
+            message.known_copies, message.probe = detail, ChannelProbe(message.channel)
+            return Verdict.HELD
+        message.headers.update(json.loads(detail or '{}'))
+        return Verdict(verdict)
+
     def _expect(self, request: Request, returns: bool) -> None:
         if not request.acknowledged and getattr(request.message, 'book_tag', None):
             self._expected[request.message] = returns
@@ -195,6 +221,11 @@ def tag_of(message: Message) -> str:
     body = message._decoded_cache  # Empty if the body cannot be read.
     said = {**body, **message.headers} if isinstance(body, dict) else message.headers
     return '{}.{}'.format(said.get('id'), said.get('retries') or 0)
+
+
+def _may_be_copy(message: Message) -> bool:
+    """The operator counts no deliveries on a message that it sends again for lack of a confirmation."""
+    return bool(message.delivery_info.get('redelivered')) or count_in(message.headers, shared.DELIVERIES_HEADER) == 0
 
 
 def _mark_of(message: Message) -> str:

@@ -133,26 +133,31 @@ class RabbitIntake(Intake):
     def _enter(self, request: Request) -> bool:
         """Enters the message into the books if its task may begin. Otherwise keeps, drops or returns it."""
         message, queue, limits = request.message, self.queue_of(request), self._limits
+        has_limits = limits.has_rules(queue)
         try:
-            verdict = self.held.judge(message)
+            verdict = self.held.judge(message, has_limits)
+            if verdict is Verdict.RUN:
+                if has_limits and not limits.may_begin(queue, tag_of(message), entry_of(message, queue)):
+                    self._leave_shut_queue(request, queue)
+                    return False
+                verdict = self.held.enter(message, queue)
             if verdict is Verdict.HELD:
                 self._blocked.append(Waiting(request, time.monotonic()))
             elif verdict is Verdict.DONE:
                 state.task_ready(request)
                 request.acknowledge()
-            elif limits.has_rules(queue) and not limits.may_begin(queue, tag_of(message), entry_of(message, queue)):
-                self._subscriptions.leave(queue)
-                if _returns_of(request) < MOST_RETURNS:
-                    _give_back(request)
-                else:
-                    self._blocked.append(Waiting(request, time.monotonic()))
-            else:
-                self.held.enter(message, queue)
-                return True
+            return verdict is Verdict.RUN
         except REDIS_ERRORS as error:
             log(f'a task waits, because the Redis of the results does not answer: {error}')
             self._blocked.append(Waiting(request, time.monotonic()))
         return False
+
+    def _leave_shut_queue(self, request: Request, queue: str) -> None:
+        self._subscriptions.leave(queue)
+        if _returns_of(request) < MOST_RETURNS:
+            _give_back(request)
+        else:
+            self._blocked.append(Waiting(request, time.monotonic()))
 
     def _in_work(self) -> list[Request]:
         handed_over = [each for each in snapshot_of(state.reserved_requests) if each in self._handed_over]

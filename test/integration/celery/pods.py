@@ -92,6 +92,16 @@ if os.environ.get("CUT_AT_RECEIPT"):
         if cuts:
             sender.connection.connection.transport.sock.shutdown(cuts.pop())
 
+if os.environ.get("STALL_AT_RECEIPT"):
+    # The worker stands still with a message that is not in its books yet, and hears nothing of its connection.
+    from celery.signals import task_received
+
+    @task_received.connect(weak=False)
+    def stall(**_):
+        notes.set("stalled", 1)
+        while not notes.exists("go on"):
+            time.sleep(0.02)
+
 if os.environ.get("SLOW_END"):
     # The worker is slow to say that a task has ended.
     from celery.worker.request import Request
