@@ -1,8 +1,9 @@
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
-import { isLive, wireNameOf } from './routed-queue.ts';
+import { isLive, queuesOnWire, wireNameOf } from './routed-queue.ts';
 import type { Reflectors } from './reflectors.ts';
+import { poolsNaming } from './serving-pools.ts';
 
 /** How many workers of WorkerPools are online for each queue of a connection, by its wire name. */
 export function servingWorkers(
@@ -21,4 +22,19 @@ export function servingWorkers(
     }
   }
   return counts;
+}
+
+/** Whether one of these workers serves a queue. It looks only at the pools of that queue, since every pool asks. */
+export function hasWorker(
+  reflectors: Pick<Reflectors, 'workerPools' | 'taskQueues' | 'pods'>,
+  ref: ConnectionRef,
+  queueName: string,
+  leases: readonly Pick<WorkerLease, 'podUid'>[],
+): boolean {
+  const names = queuesOnWire(reflectors, ref, queueName)
+    .filter(isLive)
+    .map(({ metadata }) => metadata.name);
+  const pods = poolsNaming(reflectors, ref.namespace, names).flatMap((pool) => reflectors.pods.group(keyOf(pool)));
+  const uids = new Set(pods.map(({ metadata }) => metadata.uid));
+  return leases.some(({ podUid }) => uids.has(podUid));
 }

@@ -4,7 +4,7 @@ import { processTimers } from '#io/process-timers.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { inFlightOf, type DepthReading } from '../../depths/depth-reading.ts';
 import { queuesOfPool } from '../../observed/pool-queues.ts';
-import { servingWorkers } from '../../observed/serving-workers.ts';
+import { hasWorker } from '../../observed/serving-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 /** A broker that takes longer for a sample does not hold up the pool: all messages count as work then. */
@@ -55,8 +55,7 @@ export class UnsortedQueues {
     const begun = reading.leases.filter(
       ({ done, busy }) => (done === undefined ? busy : done.ended + done.running) > 0,
     );
-    const working = filled.length === 0 ? undefined : servingWorkers(this.#deps.reflectors, connection.ref, begun);
-    const found = filled.filter((queue) => (working?.get(queue) ?? 0) === 0);
+    const found = filled.filter((queue) => !hasWorker(this.#deps.reflectors, connection.ref, queue, begun));
     for (const queue of queues) if (!found.includes(queue)) this.#samples.get(connection)?.delete(queue);
     return found;
   }
@@ -67,7 +66,7 @@ export class UnsortedQueues {
     if (etas.length > 0) return workShareOf(etas, nowMs());
     // The queue is empty by now. A worker that took the messages and has begun none is sorting them.
     this.#samples.get(connection)?.delete(queue);
-    return (servingWorkers(reflectors, connection.ref, reading.leases).get(queue) ?? 0) > 0 ? 0 : 1;
+    return hasWorker(reflectors, connection.ref, queue, reading.leases) ? 0 : 1;
   }
 
   /** Samples again only if work may have come behind early messages: on RabbitMQ, each look at work is a delivery. */
