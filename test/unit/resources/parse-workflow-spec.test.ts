@@ -208,9 +208,11 @@ test('ten thousand members are read in no more time than forty passes of JSON ov
   };
   const leastMs = (work: () => void): number => {
     const times = Array.from({ length: 6 }, () => {
-      const startedMs = performance.now();
+      // On busy cores the longer work is interrupted each time and the shorter is not, so only processor time compares.
+      const before = process.cpuUsage();
       work();
-      return performance.now() - startedMs;
+      const { user, system } = process.cpuUsage(before);
+      return (user + system) / 1_000;
     });
     return Math.min(...times);
   };
