@@ -223,6 +223,11 @@ def tag_of(message: Message) -> str:
     return '{}.{}'.format(said.get('id'), said.get('retries') or 0)
 
 
+def may_be_repeated_call(message: Message) -> bool:
+    """Whether this is a first delivery, although the copy of an equal message has begun."""
+    return hasattr(message, 'probe') and not _may_be_copy(message)
+
+
 def _may_be_copy(message: Message) -> bool:
     """The operator counts no deliveries on a message that it sends again for lack of a confirmation."""
     return bool(message.delivery_info.get('redelivered')) or count_in(message.headers, shared.DELIVERIES_HEADER) == 0

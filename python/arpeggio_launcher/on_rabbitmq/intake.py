@@ -25,7 +25,7 @@ from ..queue_limits import QueueLimits
 from ..running_tasks import snapshot_of
 from ..servers import REDIS_ERRORS
 from ..suspects.isolation import Isolation
-from .held_messages import HeldMessages, Verdict, entry_of, tag_of
+from .held_messages import HeldMessages, Verdict, entry_of, may_be_repeated_call, tag_of
 from .subscriptions import Subscriptions
 
 # New servers drop a message of a quorum queue after twenty returns.
@@ -123,8 +123,8 @@ class RabbitIntake(Intake):
         """Runs a task, or keeps it for a moment."""
         if request.message.channel.connection is None:
             state.task_ready(request)  # It will come again.
-        elif self._is_full() and _returns_of(request) < MOST_RETURNS:
-            # What was returned too often waits in the pool instead, where the books have it.
+        elif self._is_full() and _may_give_back(request):
+            # A message that may not go back waits in the pool instead, where the books have it.
             self._surplus.append(Waiting(request, since or time.monotonic()))
         elif self._enter(request):
             self._handed_over.add(request)
@@ -154,7 +154,7 @@ class RabbitIntake(Intake):
 
     def _leave_shut_queue(self, request: Request, queue: str) -> None:
         self._subscriptions.leave(queue)
-        if _returns_of(request) < MOST_RETURNS:
+        if _may_give_back(request):
             _give_back(request)
         else:
             self._blocked.append(Waiting(request, time.monotonic()))
@@ -221,8 +221,10 @@ class RabbitIntake(Intake):
                 _give_back(waiting.request)
 
 
-def _returns_of(request: Request) -> int:
-    return request.message.headers.get('x-delivery-count') or 0
+def _may_give_back(request: Request) -> bool:
+    """A new call that equals an earlier one would come again as a copy of that, and be dropped."""
+    returns: int = request.message.headers.get('x-delivery-count') or 0
+    return returns < MOST_RETURNS and not may_be_repeated_call(request.message)
 
 
 def _give_back(request: Request) -> None:
