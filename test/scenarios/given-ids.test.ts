@@ -336,6 +336,14 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     expect([site.waiting, searched.length, driver.isConcluded]).toEqual([[], 2, true]);
   });
 
+  test('is searched for once, however many workers store that', async () => {
+    const { site, driver, searched, answer } = await withSlowBroker(task('a'));
+    for (const id of ['a', 'a']) await storeRevoked(site, id);
+    answer();
+    await site.clock.turn(100);
+    expect([site.waiting, searched.length, driver.isConcluded]).toEqual([[], 1, true]);
+  });
+
   test('ends also if the broker refuses to give it back', async () => {
     const site = new Site();
     const broker = { ...site.ports().broker, withdraw: () => Promise.reject(new Error('down')) };

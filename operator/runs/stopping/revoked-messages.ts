@@ -20,6 +20,8 @@ export class RevokedMessages {
   readonly #find: (run48: string) => DrivenRun | undefined;
   /** Attempts that are revoked during one search of the queues share the next. */
   readonly #next = new Map<string, Outstanding>();
+  /** With RabbitMQ a search tells the workers to revoke, so they store REVOKED again while it runs. */
+  readonly #searches = new Map<string, Promise<unknown>>();
   #searched: Promise<unknown> = Promise.resolve();
 
   constructor(ports: Pick<RunPorts, 'broker' | 'log'>, find: (run48: string) => DrivenRun | undefined) {
@@ -31,13 +33,17 @@ export class RevokedMessages {
   takeBack(id: string, text: string): Promise<unknown> | undefined {
     const waiting = mayBeUnheld(text) ? this.#waiting(id) : undefined;
     if (waiting === undefined) return undefined;
+    if (this.#searches.has(id)) return this.#searches.get(id);
     const search = (): Promise<unknown> => {
       const all = [...this.#next.values()];
       this.#next.clear();
-      return withdraw(all, this.#ports);
+      return withdraw(all, this.#ports).finally(() => {
+        for (const each of all) this.#searches.delete(each.id);
+      });
     };
     if (this.#next.size === 0) this.#searched = this.#searched.then(search, search);
     this.#next.set(id, waiting);
+    this.#searches.set(id, this.#searched);
     return this.#searched;
   }
 
