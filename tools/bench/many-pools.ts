@@ -4,6 +4,7 @@ import { ourProcesses } from '../cluster/processes.ts';
 import { until } from '../cluster/kube-api.ts';
 import { openTestNamespace, type TestNamespace } from '../../test/support/namespace.ts';
 import type { Bench } from './bench.ts';
+import { each } from './each.ts';
 import { patienceMs } from './size.ts';
 
 /** A namespace with a database of its own. */
@@ -26,12 +27,18 @@ export async function withNamespace<T>(
   } finally {
     redis.disconnect();
     for (const resource of [resources.workerPools, resources.taskQueues])
-      await api.expect('DELETE', collectionPath(resource, name));
+      await deleteAll(api, collectionPath(resource, name));
     await until(`the Deployments of ${name} are gone`, patienceMs(options), async () => {
       const { items } = (await api.expect('GET', collectionPath(resources.deployments, name))) as { items: unknown[] };
       return items.length === 0;
     });
   }
+}
+
+/** One by one, because a request for a collection of thousands is not answered in time. */
+async function deleteAll(api: Bench['api'], path: string): Promise<void> {
+  const { items } = (await api.expect('GET', path)) as { items: { metadata: { name: string } }[] };
+  await each(items, ({ metadata }) => api.call('DELETE', `${path}/${metadata.name}`));
 }
 
 /**
