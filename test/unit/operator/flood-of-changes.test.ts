@@ -2,12 +2,14 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
+import type { KubeObject } from '#io/kube/object.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import { createTaskQueueController } from '#operator/controllers/task-queue/task-queue.ts';
 import { createWorkerPoolController } from '#operator/controllers/worker-pool/worker-pool-setup.ts';
 import { UsedRoutes } from '#operator/controllers/workflow/used-routes.ts';
 import { createWorkflowController } from '#operator/controllers/workflow/workflow-setup.ts';
 import { workflowGroups } from '#operator/observed/object-groups.ts';
+import { hasWorker } from '#operator/observed/serving-workers.ts';
 import { copiesOf, CountingCopy } from '../../support/object-copies.ts';
 
 const objectOf = (name: string, spec: object, generation: number): unknown => {
@@ -160,4 +162,20 @@ test('a change that concerned no run counts at once for the first run that needs
   copies.taskQueues.put(queue('late', { routes: ['new'] }));
   expect(routes.noteQueue([queue('late', { routes: ['new'] })])).toBe(false);
   expect(routes.find({ task: 'new' })).toMatchObject({ queue: { name: 'late' } });
+});
+
+test('the workers of a queue are found without a look at the pools of other queues', () => {
+  const all = names(500);
+  const copies = copiesOf(
+    all.map((name) => queue(name)),
+    all.map((name) => pool(name, [name])),
+  );
+  const pods = new CountingCopy(
+    ({ metadata }) => [`loud/${metadata.name}`],
+    all.map((name) => objectOf(name, {}, 1) as KubeObject),
+  );
+  const isServed = (name: string) =>
+    hasWorker({ ...copies, pods } as never, { namespace: 'loud', name: 'arpeggio' }, name, [{ podUid: 'flood-7' }]);
+  expect([isServed('flood-7'), isServed('flood-8')]).toEqual([true, false]);
+  expect(copies.workerPools.handedOut).toBe(2);
 });
