@@ -26,6 +26,7 @@ export const workflowReasons = {
   QueueMoved:
     'Tasks were sent to a TaskQueue whose connection or queueName has changed since. They wait until it is changed back.',
   ConnectionNotReady: 'The connection of the run cannot be used at present; the run goes on by itself when it can.',
+  OperatorFull: 'The operator has no memory for more runs; the workflow begins by itself when others have ended.',
   OperatorError:
     'The operator failed on the run and tries again by itself. That is a defect of it: its log tells more, please report it.',
   DataLost:

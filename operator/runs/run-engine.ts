@@ -161,6 +161,11 @@ export class RunEngine {
     return this.#byUid.values();
   }
 
+  /** Whether this run is driven, or was left by an earlier leader and is still to be taken over. */
+  has(uid: string): boolean {
+    return this.#byUid.has(uid) || this.#untaken?.has(uid) === true;
+  }
+
   find(uid: string): RunDriver | undefined {
     return this.#byUid.get(uid);
   }

@@ -42,6 +42,7 @@ const signs: Readonly<Record<string, StateSign>> = {
   Queued: sign('ring', 'busy', 'Queued'),
   Held: sign('pause', 'held', 'Held'),
   HeldUp: sign('alert', 'held', 'Held up'),
+  OperatorFull: sign('pause', 'held', 'Operator full'),
   Suspended: sign('pause', 'held', 'Suspended'),
   Ready: sign('check', 'good', 'Ready'),
   Idle: sign('ring', 'quiet', 'No work'),

@@ -12,10 +12,14 @@ const waitMs = 5_000;
 /** How soon to look again while a connection or an engine is being opened. */
 const openingMs = 1_000;
 
-/** The home of a Workflow's run, or why the run cannot begin yet. */
-export type FoundHome =
-  | { readonly engine: RunEngine; readonly connection: OpenConnection }
-  | { readonly reason: WorkflowReason; readonly message: string; readonly againMs: number };
+/** Why a run cannot begin yet, and when to look again. */
+export interface Wait {
+  readonly reason: WorkflowReason;
+  readonly message: string;
+  readonly againMs: number;
+}
+
+export type FoundHome = { readonly engine: RunEngine; readonly connection: OpenConnection } | Wait;
 
 export interface HomeDeps extends Pick<ControllerDeps, 'connections' | 'engines'> {
   readonly routesOf: (namespace: string) => Routes;

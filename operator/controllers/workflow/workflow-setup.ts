@@ -11,6 +11,7 @@ import { onListed } from './scheduled-runs.ts';
 import { deleteStaleValues } from './stale-values.ts';
 import { UsedRoutes } from './used-routes.ts';
 import { WorkflowController } from './workflow.ts';
+import { WorkflowAdmission } from './workflow-admission.ts';
 import { WorkflowStatusWriter } from './workflow-status-writer.ts';
 import { workflowWakers } from './workflow-wakers.ts';
 
@@ -29,11 +30,15 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
     enqueueOn(ref);
     forgotten.watch(ref, engine);
   });
+  const admission = new WorkflowAdmission(deps, enqueue);
+  const changed = (key: string): void => {
+    admission.note(key);
+    enqueue(key);
+  };
   const controller = new WorkflowController({
-    ...deps,
+    ...{ ...deps, admission, enqueue },
     writer: new WorkflowStatusWriter(deps),
     routesOf: (namespace) => remembered(routes, namespace, () => new UsedRoutes(namespace, reflectors)),
-    enqueue,
   });
   const subscriptions = [deleteStaleValues(deps), close];
   return {
@@ -45,13 +50,10 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
         ...onSpecChange(deps, routes, reroute),
         onConnectionChange(deps, enqueueOn),
         ...onUnserved(deps, enqueueLive),
-        ...onObjectless(deps, controllerLoop, enqueueOn),
+        ...onObjectless(deps, changed, enqueueOn),
         onNewTemplate(deps, enqueue),
         onListed(reflectors, enqueue),
-        reflectors.workflows.subscribe(({ key, object }) => {
-          controllerLoop.enqueue(key);
-          if (object === undefined) forgotten.lookAgain(nameOf(key).namespace);
-        }),
+        onWorkflowChange(deps, changed, forgotten),
       );
     },
     close: () => {
@@ -94,13 +96,24 @@ function onNewTemplate({ reflectors }: ControllerDeps, enqueue: (key: string) =>
   });
 }
 
+function onWorkflowChange(
+  { reflectors }: ControllerDeps,
+  changed: (key: string) => void,
+  forgotten: ForgottenRuns,
+): () => void {
+  return reflectors.workflows.subscribe(({ key, object }) => {
+    changed(key);
+    if (object === undefined) forgotten.lookAgain(nameOf(key).namespace);
+  });
+}
+
 function onObjectless(
   { objectless }: ControllerDeps,
-  running: RunningController,
+  changed: (key: string) => void,
   loaded: (ref: ConnectionRef) => void,
 ): readonly (() => void)[] {
   if (objectless === undefined) return [];
-  return [objectless.subscribe(({ key }) => running.enqueue(key)), objectless.onLoaded(loaded)];
+  return [objectless.subscribe(({ key }) => changed(key)), objectless.onLoaded(loaded)];
 }
 
 function onConnectionChange(

@@ -4,22 +4,22 @@ import { runUidOf } from '#core/resources/run-uid.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { decodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
 import { slotBytes } from '#core/workflow/state/slots.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { workflowAt } from '../../objectless/objectless-runs.ts';
 import { NotBegun } from '../../runs/recovery/not-begun.ts';
-import type { ShownRun } from '../../runs/recovery/recovery.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
 import { BegunRuns } from './begun-runs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { copyTemplate } from './copy-template.ts';
 import { isUnlisted } from './scheduled-runs.ts';
+import { loss, shownRun } from './shown-run.ts';
+import type { WorkflowAdmission } from './workflow-admission.ts';
 import { WorkflowEvents } from './workflow-events.ts';
 import { expireIfDue } from './workflow-expiry.ts';
-import { homeOf, routerFor, type FoundHome, type HomeDeps } from './workflow-home.ts';
+import { homeOf, routerFor, type HomeDeps, type Wait } from './workflow-home.ts';
 import { plannedWithApart } from './planned-with-apart.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
 import {
@@ -47,6 +47,7 @@ const acknowledgedMs = 50;
 
 export interface WorkflowControllerDeps extends ControllerDeps, HomeDeps {
   readonly writer: WorkflowStatusWriter;
+  readonly admission: WorkflowAdmission;
   /** Asks for a Workflow to be reconciled. */
   readonly enqueue: (key: string) => void;
 }
@@ -96,13 +97,15 @@ export class WorkflowController implements Controller {
   async #begin(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const restored = restoredStatus(workflow, this.#deps);
     if (restored !== undefined) return this.#finish(workflow, restored);
-    if (unresolvedTemplateOf(workflow.spec) !== undefined) return this.#resolve(workflow);
+    if (unresolvedTemplateOf(workflow.spec) !== undefined) return this.#resolve(key, workflow);
     const planned = await plannedWithApart(workflow, this.#deps);
     if (!planned.ok) return this.#finish(workflow, waitingStatus(workflow, refusal(planned.error), this.#deps));
     const { plan, firstTask } = planned.value;
     if (firstTask === undefined) return this.#finish(workflow, emptyStatus(workflow, plan, this.#deps));
     const home = homeOf(workflow, planned.value, this.#deps);
-    if ('reason' in home) return this.#wait(workflow, home);
+    if ('reason' in home) return this.#wait(key, workflow, home);
+    const full = this.#deps.admission.waitOf(workflow, plan, home.engine);
+    if (full !== undefined) return this.#wait(key, workflow, full);
     const [driver] = await Promise.all([
       this.#take(key, workflow, { planned: planned.value, ...home }),
       this.#deps.history?.prepare(workflow, plan, home.connection.ref.name),
@@ -112,11 +115,11 @@ export class WorkflowController implements Controller {
     return this.#start(key, workflow, { driver, connection: home.connection });
   }
 
-  async #resolve(workflow: Workflow): Promise<Requeue | undefined> {
+  async #resolve(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const why = await copyTemplate(workflow, this.#deps);
     if (why === undefined) return undefined;
     if (why.reason === 'Invalid') return this.#finish(workflow, waitingStatus(workflow, why, this.#deps));
-    return this.#wait(workflow, { ...why, againMs: templateAgainMs });
+    return this.#wait(key, workflow, { ...why, againMs: templateAgainMs });
   }
 
   async #start(
@@ -213,18 +216,18 @@ export class WorkflowController implements Controller {
     return undefined;
   }
 
-  async #wait(workflow: Workflow, why: Extract<FoundHome, { readonly reason: unknown }>): Promise<Requeue | undefined> {
-    const { state, home, finishedAt } = workflow.status ?? {};
+  async #wait(key: string, workflow: Workflow, why: Wait): Promise<Requeue | undefined> {
+    this.#deps.admission.stepAside(key);
+    const { home, finishedAt } = workflow.status ?? {};
     const again = { requeueAfterMs: why.againMs };
     // A connection that is just being opened is not worth a write. A Workflow that ended and is to run again keeps its
     // old status until the new round begins.
-    if (finishedAt !== undefined || (why.reason === 'Pending' && (state === undefined || home !== undefined)))
-      return again;
+    if (finishedAt !== undefined || (why.reason === 'Pending' && !showsObstacle(workflow))) return again;
     const end = home === undefined ? neverStartedStatus(workflow, why, this.#deps) : undefined;
     if (end !== undefined) return this.#finish(workflow, end);
     const status = waitingStatus(workflow, why, this.#deps);
-    await this.#deps.writer.writeIfDue(workflow, status, () => status);
-    return again;
+    const due = await this.#deps.writer.writeIfDue(workflow, status, () => status);
+    return why.reason === 'OperatorFull' ? (due.again ?? again) : again;
   }
 
   #statusOf(key: string, workflow: Workflow, driver: RunDriver): WorkflowStatus {
@@ -241,31 +244,17 @@ function hasEnded(driver: RunDriver): boolean {
   return driver.stopped !== undefined || (driver.isConcluded && !driver.run.mayTryAgain);
 }
 
+/** Whether status gives a reason for not beginning that is outdated once its connection is being opened. */
+function showsObstacle({ status }: Workflow): boolean {
+  return status?.state !== undefined && status.state !== 'OperatorFull' && status.home === undefined;
+}
+
 function isRoundNoted({ status }: Workflow, round: number): boolean {
   // A greater round was written by an operator that knows more. Two operators that lead at once must not undo each
   // other's writes.
   return status?.home !== undefined && (status.round ?? -1) >= round;
 }
 
-/** What the Workflow's status says about a run that has begun. */
-function shownRun(workflow: Workflow): ShownRun | undefined {
-  const { status } = workflow;
-  if (status?.home === undefined) return undefined;
-  const { run = '', rev = 0, round = 0, running = 0, checkpoint } = status;
-  return {
-    ...{ run48: run, rev, round, running },
-    checkpoint: checkpoint === undefined ? undefined : decodeCheckpoint(checkpoint, runUidOf(workflow)),
-  };
-}
-
 function refusal(message: string) {
   return { reason: 'Invalid', message } as const;
-}
-
-/** A lost run without a checkpoint is not begun anew: that would run its tasks a second time without being asked. */
-function loss({ status }: Workflow) {
-  const message =
-    `the Redis of connection ${status?.home?.connection ?? ''} lost the run, last seen at ${status?.progress ?? 'its beginning'}, ` +
-    'and status has no checkpoint of it; create the Workflow anew to run it again';
-  return { reason: 'DataLost', message } as const;
 }

@@ -4,9 +4,10 @@ import type { Bench } from '../bench.ts';
 import { each } from '../each.ts';
 import { cpuSeconds, residentMb } from '../process-usage.ts';
 import type { Row } from '../row.ts';
-import { counted, patienceMs, sized } from '../size.ts';
+import { capped, counted, noteWithCap, patienceMs } from '../size.ts';
 
 const usual = 10_000;
+const cap = { most: 20_000, why: 'with the 1 GiB of the chart, the operator begins few more runs' };
 /** Below this share of a core the operator counts as steady: it has no backlog any more. */
 const STEADY_SHARE = 0.1;
 const LOOK_MS = 1000;
@@ -18,14 +19,15 @@ export const liveRow: Row = {
   figures: (options) => [
     {
       key: 'rss',
-      what: `${counted(sized(options, usual))} live workflows: operator, resident memory`,
+      what: `${counted(capped(options, usual, cap))} live workflows: operator, resident memory`,
       unit: 'MB',
       better: 'Lower',
       target: 500,
+      ...noteWithCap(options, usual, cap),
     },
     {
       key: 'restart',
-      what: `${counted(sized(options, usual))} live workflows: operator restarted → steady`,
+      what: `${counted(capped(options, usual, cap))} live workflows: operator restarted → steady`,
       unit: 's',
       better: 'Lower',
       target: 30,
@@ -34,7 +36,7 @@ export const liveRow: Row = {
   ],
   ours: async (bench) => {
     const { feed, namespace, operators, options } = bench;
-    const workflows = sized(options, usual);
+    const workflows = capped(options, usual, cap);
     await namespace.create('TaskQueue', 'nobody', {});
     const names = Array.from({ length: workflows }, (_, index) => `live-${index}`);
     await each(names, (name) => feed.create(name, { chain: [{ task: 'noop', queue: 'nobody' }, { task: 'noop' }] }));

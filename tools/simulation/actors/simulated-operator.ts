@@ -332,7 +332,7 @@ export class SimulatedOperator {
       client: this.#client,
       connections,
       events: { recordEvent: (note: EventNote) => this.#record(note) },
-      config: { showResults, payloadLimits: defaultPayloadLimits, workerImage: 'worker' },
+      config: { showResults, payloadLimits: defaultPayloadLimits, workerImage: 'worker', memoryBytes: 2 ** 30 },
     };
     return {
       ...(fakes as unknown as ControllerDeps),

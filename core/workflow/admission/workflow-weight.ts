@@ -1,0 +1,44 @@
+import type { Workflow } from '#core/resources/workflow.ts';
+
+/** Bytes of the heap of Node 24 after a full collection, rounded up. */
+const bytes = { copy: 1_000, object: 24, field: 8, text: 16, run: 13_000, step: 450, task: 40 };
+
+/** What the shortest step adds to the copy of its Workflow. */
+const leastStepBytes = bytes.object + 2 * bytes.field + bytes.text;
+
+/** Taken for a copy that this operator does not look at, because another one has its namespace. */
+export const usualCopyBytes = 4_000;
+
+/** An estimate of the operator's memory for one Workflow. The results of its tasks have a share of their own. */
+export interface WorkflowWeight {
+  /** For as long as the Workflow exists. */
+  readonly copyBytes: number;
+  /** In addition, while its run is driven. */
+  readonly runBytes: number;
+}
+
+/** `steps`: those of its plan. Without them it is taken to have as many as its status and its size allow. */
+export function weightOf(workflow: Workflow, steps?: number): WorkflowWeight {
+  const specBytes = parsedBytes(workflow.spec);
+  const tasks = workflow.status?.total ?? 0;
+  const planBytes = specBytes + bytes.step * (steps ?? Math.min(tasks, Math.ceil(specBytes / leastStepBytes)));
+  return {
+    copyBytes: bytes.copy + specBytes + parsedBytes([workflow.metadata, workflow.status]),
+    runBytes: bytes.run + planBytes + bytes.task * tasks,
+  };
+}
+
+/** Without recursion, because arguments may be nested to any depth. */
+function parsedBytes(json: unknown): number {
+  const open = [json];
+  let sum = 0;
+  while (open.length > 0) {
+    const value = open.pop();
+    sum += bytes.field;
+    if (typeof value === 'string') sum += bytes.text + value.length;
+    if (typeof value !== 'object' || value === null) continue;
+    sum += bytes.object;
+    for (const part of Object.values(value)) open.push(part);
+  }
+  return sum;
+}

@@ -1,0 +1,110 @@
+import type { Plan } from '#core/canvas/plan.ts';
+import { runUidOf } from '#core/resources/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import { RunAdmission, runRoomOf, type Claim } from '#core/workflow/admission/run-admission.ts';
+import { usualCopyBytes, weightOf } from '#core/workflow/admission/workflow-weight.ts';
+import { keyOf } from '#io/kube/object.ts';
+import { workflowAt } from '../../objectless/objectless-runs.ts';
+import type { RunEngine } from '../../runs/run-engine.ts';
+import { sentCanvasOf } from '../canvas/canvas-workflow.ts';
+import type { ControllerDeps } from '../controller-deps.ts';
+import type { Wait } from './workflow-home.ts';
+import { isLive, settingsOf } from './workflow-settings.ts';
+
+/** A Workflow is woken when it is admitted. Thousands may wait, so they seldom look by themselves. */
+const againMs = 600_000;
+
+/** It has no numbers, because each change of it would be a write for every Workflow that waits. */
+const message =
+  'the operator has no memory for more runs, so this one begins when others have ended; ' +
+  "to run more at once, delete ended Workflows or raise the chart's resources.limits.memory";
+
+type Deps = Pick<ControllerDeps, 'config' | 'reflectors' | 'objectless' | 'nowMs'>;
+
+interface Weighed {
+  readonly uid: string;
+  readonly copyBytes: number;
+  /** Of its plan, once that was made. */
+  readonly steps: number | undefined;
+}
+
+/** Lets Workflows wait while the operator has no memory for their runs. A run that has begun always goes on. */
+export class WorkflowAdmission {
+  readonly #deps: Deps;
+  readonly #wake: (key: string) => void;
+  readonly #weighed = new Map<string, Weighed>();
+  readonly #runs: RunAdmission;
+  #copiesBytes = 0;
+
+  constructor(deps: Deps, wake: (key: string) => void) {
+    this.#deps = deps;
+    this.#wake = wake;
+    this.#runs = new RunAdmission(() => {
+      const unweighed = Math.max(0, deps.reflectors.workflows.size - this.#weighed.size);
+      return runRoomOf(deps.config.memoryBytes, this.#copiesBytes + unweighed * usualCopyBytes);
+    });
+  }
+
+  /** Call it at each change of a Workflow. So a new leader counts the runs of the last one before it begins any. */
+  note(key: string): void {
+    this.#weigh(key);
+    this.#admit();
+  }
+
+  /** Asks for room. Undefined if the run may begin. */
+  waitOf(workflow: Workflow, plan: Plan, engine: Pick<RunEngine, 'has'>): Wait | undefined {
+    const key = keyOf(workflow);
+    const claim = this.#weigh(key, plan.steps.length);
+    // It has ended or was deleted while its plan was made.
+    if (claim === undefined) return undefined;
+    if (engine.has(runUidOf(workflow))) this.#runs.hold(key, claim);
+    else this.#runs.ask(key, claim);
+    this.#admit(key);
+    if (this.#runs.isAdmitted(key)) return undefined;
+    const { deadlineMs = Infinity } = settingsOf(workflow);
+    const leftMs = Date.parse(workflow.metadata.creationTimestamp) + deadlineMs - this.#deps.nowMs();
+    return { reason: 'OperatorFull', message, againMs: leftMs > 0 ? Math.min(leftMs, againMs) : againMs };
+  }
+
+  /** A Workflow that cannot begin for another reason leaves its room to the next. */
+  stepAside(key: string): void {
+    if (!this.#runs.isAdmitted(key)) return;
+    this.#runs.release(key);
+    this.note(key);
+  }
+
+  #admit(awake?: string): void {
+    for (const key of this.#runs.admit()) if (key !== awake) this.#wake(key);
+  }
+
+  /** Counts the Workflow as it is now. Returns what its run needs, if it is to have one. */
+  #weigh(key: string, planned?: number): Claim | undefined {
+    const [workflow, before] = [workflowAt(key, this.#deps), this.#weighed.get(key)];
+    const same = workflow !== undefined && before?.uid === runUidOf(workflow) ? before : undefined;
+    this.#copiesBytes -= before?.copyBytes ?? 0;
+    if (same === undefined) {
+      this.#weighed.delete(key);
+      this.#runs.release(key);
+    }
+    return workflow && this.#count(key, workflow, planned ?? same?.steps);
+  }
+
+  #count(key: string, workflow: Workflow, steps: number | undefined): Claim | undefined {
+    const { copyBytes, runBytes } = weightOf(workflow, steps);
+    this.#weighed.set(key, { uid: runUidOf(workflow), copyBytes, steps });
+    this.#copiesBytes += copyBytes;
+    if (!isLive(workflow) || workflow.metadata.deletionTimestamp !== undefined) {
+      this.#runs.release(key);
+      return undefined;
+    }
+    const claim = { line: lineOf(workflow), bytes: runBytes };
+    if (workflow.status?.home !== undefined && workflow.status.finishedAt === undefined) this.#runs.hold(key, claim);
+    return claim;
+  }
+}
+
+/** Tasks send canvases and may wait for them, so canvases do not stand behind the Workflows of their namespace. */
+function lineOf(workflow: Workflow): string {
+  const { namespace } = workflow.metadata;
+  return sentCanvasOf(workflow) === undefined ? namespace : `${namespace}/sent`;
+}

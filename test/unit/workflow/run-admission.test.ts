@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest';
+import type { Workflow } from '#core/resources/workflow.ts';
+import { RunAdmission } from '#core/workflow/admission/run-admission.ts';
+import { weightOf } from '#core/workflow/admission/workflow-weight.ts';
+
+/** The first letter of a run is its line. */
+function admission(allBytes: number, floorsBytes = 0) {
+  const runs = new RunAdmission(() => ({ allBytes, floorBytes: 10, floorsBytes }));
+  const ask = (keys: string, bytes = 10) => {
+    for (const key of keys.split(' ')) runs.ask(key, { line: key.charAt(0), bytes });
+    return runs.admit().join(' ');
+  };
+  const end = (key: string) => {
+    runs.release(key);
+    return runs.admit().join(' ');
+  };
+  return { runs, ask, end };
+}
+
+test('runs begin in their order, and keep their place when they ask again', () => {
+  const { ask, end } = admission(20);
+  expect([ask('a1 a2 a3 a4'), ask('a3 a1'), end('a1'), end('a1'), end('a3')]).toEqual(['a1 a2', '', 'a3', '', 'a4']);
+});
+
+test('a run that leaves its line frees no room', () => {
+  const { ask, end } = admission(10);
+  expect([ask('a1 a2 a3'), end('a2'), end('a1')]).toEqual(['a1', '', 'a3']);
+});
+
+test('the line that holds least goes next', () => {
+  const { ask, end } = admission(30);
+  expect([ask('a1 a2 a3 a4'), ask('b1'), end('a1')]).toEqual(['a1 a2 a3', '', 'b1']);
+});
+
+test('beside a flood other lines get their floor, until all floors are taken', () => {
+  const { ask, end } = admission(20, 30);
+  expect([ask('a1 a2 a3'), ask('b1 b2 c1 d1'), end('c1')]).toEqual(['a1 a2', 'b1 c1', 'd1']);
+});
+
+test('runs go on one by one when copies take all the room, however large they are', () => {
+  const { ask, end } = admission(-100, 30);
+  expect([ask('a1 a2', 1_000), end('a1')]).toEqual(['a1', 'a2']);
+});
+
+test('a run that has begun counts once, with its latest size', () => {
+  const { runs, ask } = admission(30);
+  runs.hold('a1', { line: 'a', bytes: 100 });
+  expect(ask('a2 a3')).toBe('');
+  runs.hold('a1', { line: 'a', bytes: 20 });
+  expect(runs.admit()).toEqual(['a2']);
+});
+
+const times = (length: number, each: (index: number) => object) => Array.from({ length }, (_, index) => each(index));
+
+// The last number is what such a run added to the heap of a real operator, after a full collection.
+test.each([
+  ['a group', { group: times(1_000, (index) => ({ task: 'a', args: [index] })) }, 1_000, 622_000],
+  ['a chain', { chain: times(50, () => ({ task: 'a' })) }, 50, 41_000],
+  ['a map', { map: { task: 'a', range: 100_000 } }, 100_000, 4_138_000],
+  ['a long argument', { task: 'a', args: [times(3_000, (id) => ({ id, u: `s3://b/${id}` }))] }, 1, 324_000],
+])('the weight of %s is near what was measured', (_, spec, total, measured) => {
+  const { copyBytes, runBytes } = weightOf({ spec, status: { total } } as Workflow);
+  expect(copyBytes + runBytes).toBeGreaterThan(measured * 0.9);
+  expect(copyBytes + runBytes).toBeLessThan(measured * 1.5);
+});
+
+test('arguments of any depth can be weighed', () => {
+  const args: unknown = JSON.parse('['.repeat(100_000) + ']'.repeat(100_000));
+  expect(weightOf({ spec: { args } } as Workflow).copyBytes).toBeGreaterThan(1_000_000);
+});
