@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { apiVersion } from '#core/resources/api-group.ts';
+import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { objectPath, readObject } from '../support/conditions.ts';
 import { openTestNamespace } from '../support/namespace.ts';
@@ -45,6 +47,14 @@ test('cancel and deadline end a Workflow that waits', async () => {
   for (const { conditions } of ends) expect(conditions?.[0]?.message).toContain('before it could begin');
 });
 
+test('a Workflow that waits is warned if Flux would make it for ever', async () => {
+  await lab.cluster.api.expect('POST', collectionPath(resources.workflows, 'full'), {
+    ...{ apiVersion, kind: 'Workflow', spec: { task: 'echo', ttlAfterFinished: '1h' } },
+    metadata: { name: 'for-ever', labels: { 'kustomize.toolkit.fluxcd.io/name': 'apps' } },
+  });
+  await expect.poll(() => lab.eventsOf('for-ever'), { timeout: 60_000 }).toEqual(['Warning RunsAgainAfterTtl']);
+});
+
 test('another namespace still begins its runs', async () => {
   const quiet = await openTestNamespace(lab.cluster.api, 'quiet', lab.redis.url.replace(/(\/\d+)?$/, '/1'));
   await quiet.create('TaskQueue', 'default', {});
@@ -67,6 +77,7 @@ test('the next leader counts the runs that have begun, and writes nothing to tho
 
 test('those that wait begin when a run has ended', async () => {
   await lab.patch('cancelled', { cancel: false, retryFailed: 1 });
+  await expect.poll(() => lab.eventsOf('cancelled'), { timeout: 60_000 }).toContain('Warning OperatorFull');
   await lab.patch('wide-0', { cancel: true });
   for (const name of ['early', 'later', 'cancelled']) expect((await lab.untilState(name, 'Succeeded')).done).toBe(1);
 });

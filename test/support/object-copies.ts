@@ -19,6 +19,10 @@ export class CountingCopy<T extends KubeObject> {
     return this.#store.get(key);
   }
 
+  get size(): number {
+    return this.#store.size;
+  }
+
   list(): T[] {
     return this.#counted(this.#store.list());
   }

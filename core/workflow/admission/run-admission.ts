@@ -87,7 +87,8 @@ export class RunAdmission {
     if (least === undefined) return undefined;
     const { allBytes, floorBytes, floorsBytes } = this.#room();
     const hasRoom = this.#heldBytes < allBytes || (least.bytes < floorBytes && this.#floorsBytes < floorsBytes);
-    return hasRoom ? least.runs.entries().next().value : undefined;
+    // The runs that hold all the room may be waiting for one of an idle line.
+    return hasRoom || least.bytes === 0 ? least.runs.entries().next().value : undefined;
   }
 
   #count(line: string, bytes: number): void {

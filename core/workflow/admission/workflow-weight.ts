@@ -1,10 +1,13 @@
 import type { Workflow } from '#core/resources/workflow.ts';
 
 /** Bytes of the heap of Node 24 after a full collection, rounded up. */
-const bytes = { copy: 1_000, object: 24, field: 8, text: 16, run: 13_000, step: 450, task: 40 };
+const bytes = { copy: 1_800, object: 24, field: 8, text: 16, run: 12_500, step: 450, task: 40 };
 
 /** What the shortest step adds to the copy of its Workflow. */
 const leastStepBytes = bytes.object + 2 * bytes.field + bytes.text;
+
+/** The size of a canvas comes from an annotation, where a user may write any number. */
+const mostCanvasBytes = 64 * 2 ** 20;
 
 /** Taken for a copy that this operator does not look at, because another one has its namespace. */
 export const usualCopyBytes = 4_000;
@@ -17,11 +20,15 @@ export interface WorkflowWeight {
   readonly runBytes: number;
 }
 
-/** `steps`: those of its plan. Without them it is taken to have as many as its status and its size allow. */
-export function weightOf(workflow: Workflow, steps?: number): WorkflowWeight {
+/**
+ * `steps`: those of its plan. Without them it is taken to have as many as its status and its size allow. `canvasBytes`:
+ * the size of a canvas that is compressed or kept apart.
+ */
+export function weightOf(workflow: Workflow, steps?: number, canvasBytes = 0): WorkflowWeight {
   const specBytes = parsedBytes(workflow.spec);
   const tasks = workflow.status?.total ?? 0;
-  const planBytes = specBytes + bytes.step * (steps ?? Math.min(tasks, Math.ceil(specBytes / leastStepBytes)));
+  const sourceBytes = specBytes + Math.min(Math.ceil(canvasBytes), mostCanvasBytes);
+  const planBytes = sourceBytes + bytes.step * (steps ?? Math.min(tasks, Math.ceil(sourceBytes / leastStepBytes)));
   return {
     copyBytes: bytes.copy + specBytes + parsedBytes([workflow.metadata, workflow.status]),
     runBytes: bytes.run + planBytes + bytes.task * tasks,

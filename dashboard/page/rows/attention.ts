@@ -36,8 +36,10 @@ export function attentionOf(known: Lists, nowMs: number): readonly Attention[] {
   return [
     ...pools.flatMap((pool) => ofPool(pool, known)),
     ...queues.flatMap((queue) => ofQueue(queue, known)),
-    ...waiting.map(ofWorkflow),
+    ...waiting.filter(({ state }) => state !== 'OperatorFull').map(ofWorkflow),
     ...failed.map(ofWorkflow),
+    // Thousands may wait for room, and would hide the failures.
+    ...waiting.filter(({ state }) => state === 'OperatorFull').map(ofWorkflow),
   ];
 }
 

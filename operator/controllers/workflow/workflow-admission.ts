@@ -1,4 +1,5 @@
 import type { Plan } from '#core/canvas/plan.ts';
+import { isObjectless } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { RunAdmission, runRoomOf, type Claim } from '#core/workflow/admission/run-admission.ts';
@@ -6,7 +7,7 @@ import { usualCopyBytes, weightOf } from '#core/workflow/admission/workflow-weig
 import { keyOf } from '#io/kube/object.ts';
 import { workflowAt } from '../../objectless/objectless-runs.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
-import { sentCanvasOf } from '../canvas/canvas-workflow.ts';
+import { largeBytesOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { Wait } from './workflow-home.ts';
 import { isLive, settingsOf } from './workflow-settings.ts';
@@ -17,12 +18,13 @@ const againMs = 600_000;
 /** It has no numbers, because each change of it would be a write for every Workflow that waits. */
 const message =
   'the operator has no memory for more runs, so this one begins when others have ended; ' +
-  "to run more at once, delete ended Workflows or raise the chart's resources.limits.memory";
+  "to run more at once, delete ended Workflows or raise the chart's resources.limits.memory, up to 4Gi";
 
 type Deps = Pick<ControllerDeps, 'config' | 'reflectors' | 'objectless' | 'nowMs'>;
 
 interface Weighed {
   readonly uid: string;
+  readonly isObject: boolean;
   readonly copyBytes: number;
   /** Of its plan, once that was made. */
   readonly steps: number | undefined;
@@ -35,17 +37,18 @@ export class WorkflowAdmission {
   readonly #weighed = new Map<string, Weighed>();
   readonly #runs: RunAdmission;
   #copiesBytes = 0;
+  #objects = 0;
 
   constructor(deps: Deps, wake: (key: string) => void) {
     this.#deps = deps;
     this.#wake = wake;
     this.#runs = new RunAdmission(() => {
-      const unweighed = Math.max(0, deps.reflectors.workflows.size - this.#weighed.size);
+      const unweighed = Math.max(0, deps.reflectors.workflows.size - this.#objects);
       return runRoomOf(deps.config.memoryBytes, this.#copiesBytes + unweighed * usualCopyBytes);
     });
   }
 
-  /** Call it at each change of a Workflow. So a new leader counts the runs of the last one before it begins any. */
+  /** Call it at each change of a Workflow. So a new leader counts the objects that run before it begins any. */
   note(key: string): void {
     this.#weigh(key);
     this.#admit();
@@ -66,8 +69,11 @@ export class WorkflowAdmission {
     return { reason: 'OperatorFull', message, againMs: leftMs > 0 ? Math.min(leftMs, againMs) : againMs };
   }
 
-  /** A Workflow that cannot begin for another reason leaves its room to the next. */
-  stepAside(key: string): void {
+  /**
+   * Call it when a Workflow has no driver and gets none for now. The end in its status frees no room: in a flood the
+   * driver stays for minutes after that.
+   */
+  release(key: string): void {
     if (!this.#runs.isAdmitted(key)) return;
     this.#runs.release(key);
     this.note(key);
@@ -80,22 +86,35 @@ export class WorkflowAdmission {
   /** Counts the Workflow as it is now. Returns what its run needs, if it is to have one. */
   #weigh(key: string, planned?: number): Claim | undefined {
     const [workflow, before] = [workflowAt(key, this.#deps), this.#weighed.get(key)];
-    const same = workflow !== undefined && before?.uid === runUidOf(workflow) ? before : undefined;
-    this.#copiesBytes -= before?.copyBytes ?? 0;
-    if (same === undefined) {
+    this.#countCopy(before, -1);
+    if (workflow === undefined) {
       this.#weighed.delete(key);
-      this.#runs.release(key);
+      this.#leaveLine(key);
+      return;
     }
-    return workflow && this.#count(key, workflow, planned ?? same?.steps);
+    const same = before?.uid === runUidOf(workflow) ? before : undefined;
+    if (same === undefined) this.#runs.release(key);
+    return this.#count(key, workflow, planned ?? same?.steps);
+  }
+
+  #leaveLine(key: string): undefined {
+    if (!this.#runs.isAdmitted(key)) this.#runs.release(key);
+    return undefined;
+  }
+
+  #countCopy(weighed: Weighed | undefined, times: 1 | -1): void {
+    this.#copiesBytes += times * (weighed?.copyBytes ?? 0);
+    if (weighed?.isObject === true) this.#objects += times;
   }
 
   #count(key: string, workflow: Workflow, steps: number | undefined): Claim | undefined {
-    const { copyBytes, runBytes } = weightOf(workflow, steps);
-    this.#weighed.set(key, { uid: runUidOf(workflow), copyBytes, steps });
-    this.#copiesBytes += copyBytes;
+    const { copyBytes, runBytes } = weightOf(workflow, steps, largeBytesOf(workflow));
+    const weighed = { uid: runUidOf(workflow), isObject: !isObjectless(workflow), copyBytes, steps };
+    this.#weighed.set(key, weighed);
+    this.#countCopy(weighed, 1);
     if (!isLive(workflow) || workflow.metadata.deletionTimestamp !== undefined) {
-      this.#runs.release(key);
-      return undefined;
+      this.#leaveLine(key);
+      return;
     }
     const claim = { line: lineOf(workflow), bytes: runBytes };
     if (workflow.status?.home !== undefined && workflow.status.finishedAt === undefined) this.#runs.hold(key, claim);

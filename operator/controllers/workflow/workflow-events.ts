@@ -100,6 +100,8 @@ export class WorkflowEvents {
   readonly #recorder: Pick<EventRecorder, 'recordEvent'>;
   /** The Workflow objects, as they were read, whose refused `retryFailed` was already reported. */
   readonly #askedInVain = new WeakSet<Workflow>();
+  /** The same for a round that waits for room. */
+  readonly #roundWaits = new WeakSet<Workflow>();
 
   constructor(recorder: Pick<EventRecorder, 'recordEvent'>) {
     this.#recorder = recorder;
@@ -120,6 +122,13 @@ export class WorkflowEvents {
         ? 'what waits is withdrawn, and what runs is asked to stop'
         : 'too late: its outcome stands already, and only its handlers are still to end';
     this.#tell(workflow, { type: 'Normal', reason: 'CancelRequested', message });
+  }
+
+  /** Reports that a further round waits for room. Status cannot say so, because it still shows the earlier end. */
+  recordRoundWaits(workflow: Workflow, message: string): void {
+    if (this.#roundWaits.has(workflow)) return;
+    this.#roundWaits.add(workflow);
+    this.#tell(workflow, { type: 'Warning', reason: 'OperatorFull', message });
   }
 
   /** Reports that `retryFailed` was raised without clearing `cancel`. */

@@ -14,22 +14,16 @@ import type { RunEngine } from '../../runs/run-engine.ts';
 import { BegunRuns } from './begun-runs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { copyTemplate } from './copy-template.ts';
+import { RunlessStatuses } from './runless-statuses.ts';
 import { isUnlisted } from './scheduled-runs.ts';
 import { loss, shownRun } from './shown-run.ts';
 import type { WorkflowAdmission } from './workflow-admission.ts';
 import { WorkflowEvents } from './workflow-events.ts';
 import { expireIfDue } from './workflow-expiry.ts';
-import { homeOf, routerFor, type HomeDeps, type Wait } from './workflow-home.ts';
+import { homeOf, routerFor, type HomeDeps } from './workflow-home.ts';
 import { plannedWithApart } from './planned-with-apart.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
-import {
-  completed,
-  emptyStatus,
-  runStatus,
-  neverStartedStatus,
-  restoredStatus,
-  waitingStatus,
-} from './workflow-report.ts';
+import { completed, emptyStatus, runStatus, restoredStatus, waitingStatus } from './workflow-report.ts';
 import { isAskedInVain, isLive, settingsOf } from './workflow-settings.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
@@ -61,19 +55,24 @@ export class WorkflowController implements Controller {
   readonly #deps: WorkflowControllerDeps;
   readonly #events: WorkflowEvents;
   readonly #begun: BegunRuns;
+  readonly #runless: RunlessStatuses;
 
   constructor(deps: WorkflowControllerDeps) {
     this.#deps = deps;
     this.#events = new WorkflowEvents(deps.events);
     this.#begun = new BegunRuns(deps);
+    this.#runless = new RunlessStatuses(deps, this.#events);
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
     const workflow = this.#wanted(key);
     await this.#begun.dropPredecessor(key, workflow);
-    if (workflow === undefined || workflow.metadata.deletionTimestamp !== undefined) return undefined;
-    if (isUnlisted(workflow, this.#deps.reflectors)) return undefined;
-    if (!isLive(workflow)) return this.#close(workflow);
+    const isGone = workflow === undefined || workflow.metadata.deletionTimestamp !== undefined;
+    if (isGone || isUnlisted(workflow, this.#deps.reflectors)) {
+      this.#deps.admission.release(key);
+      return undefined;
+    }
+    if (!isLive(workflow)) return this.#close(key, workflow);
     this.#begun.forgetIfOutdated(workflow);
     const driver = this.#begun.driverOf(runUidOf(workflow))?.driver;
     const isShown = driver !== undefined && workflow.status?.home !== undefined;
@@ -86,40 +85,42 @@ export class WorkflowController implements Controller {
     return workflow !== undefined && this.#deps.unwanted?.isGoing(workflow) === true ? undefined : workflow;
   }
 
-  async #close(workflow: Workflow): Promise<Requeue | undefined> {
+  async #close(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const isNews = workflow.status?.observedGeneration !== workflow.metadata.generation;
     if (isNews && isAskedInVain(workflow)) this.#events.recordAskedInVain(workflow);
     await this.#deps.writer.observe(workflow);
     await this.#begun.end(runUidOf(workflow));
+    this.#deps.admission.release(key);
     return isObjectless(workflow) ? undefined : expireIfDue(workflow, this.#deps);
   }
 
   async #begin(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const restored = restoredStatus(workflow, this.#deps);
-    if (restored !== undefined) return this.#finish(workflow, restored);
-    if (unresolvedTemplateOf(workflow.spec) !== undefined) return this.#resolve(key, workflow);
+    if (restored !== undefined) return this.#runless.finish(workflow, restored);
+    if (unresolvedTemplateOf(workflow.spec) !== undefined) return this.#resolve(workflow);
     const planned = await plannedWithApart(workflow, this.#deps);
-    if (!planned.ok) return this.#finish(workflow, waitingStatus(workflow, refusal(planned.error), this.#deps));
+    if (!planned.ok) return this.#runless.finish(workflow, waitingStatus(workflow, refusal(planned.error), this.#deps));
     const { plan, firstTask } = planned.value;
-    if (firstTask === undefined) return this.#finish(workflow, emptyStatus(workflow, plan, this.#deps));
+    if (firstTask === undefined) return this.#runless.finish(workflow, emptyStatus(workflow, plan, this.#deps));
     const home = homeOf(workflow, planned.value, this.#deps);
-    if ('reason' in home) return this.#wait(key, workflow, home);
+    if ('reason' in home) return this.#runless.wait(workflow, home);
     const full = this.#deps.admission.waitOf(workflow, plan, home.engine);
-    if (full !== undefined) return this.#wait(key, workflow, full);
+    if (full !== undefined) return this.#runless.wait(workflow, full);
     const [driver] = await Promise.all([
       this.#take(key, workflow, { planned: planned.value, ...home }),
       this.#deps.history?.prepare(workflow, plan, home.connection.ref.name),
     ]);
     if (driver === 'Later') return { requeueAfterMs: beginAgainMs };
-    if (driver === undefined) return this.#finish(workflow, waitingStatus(workflow, loss(workflow), this.#deps));
+    if (driver === undefined)
+      return this.#runless.finish(workflow, waitingStatus(workflow, loss(workflow), this.#deps));
     return this.#start(key, workflow, { driver, connection: home.connection });
   }
 
-  async #resolve(key: string, workflow: Workflow): Promise<Requeue | undefined> {
+  async #resolve(workflow: Workflow): Promise<Requeue | undefined> {
     const why = await copyTemplate(workflow, this.#deps);
     if (why === undefined) return undefined;
-    if (why.reason === 'Invalid') return this.#finish(workflow, waitingStatus(workflow, why, this.#deps));
-    return this.#wait(key, workflow, { ...why, againMs: templateAgainMs });
+    if (why.reason === 'Invalid') return this.#runless.finish(workflow, waitingStatus(workflow, why, this.#deps));
+    return this.#runless.wait(workflow, { ...why, againMs: templateAgainMs });
   }
 
   async #start(
@@ -208,28 +209,6 @@ export class WorkflowController implements Controller {
     return isWritten;
   }
 
-  /** Writes the status of a Workflow that gets no run or has lost its run. */
-  async #finish(workflow: Workflow, status: WorkflowStatus): Promise<undefined> {
-    const cost = this.#deps.runCosts?.shownOf(workflow, status);
-    await this.#deps.writer.write(workflow, { ...status, ...defined({ cost }) });
-    this.#events.recordChange(workflow, status);
-    return undefined;
-  }
-
-  async #wait(key: string, workflow: Workflow, why: Wait): Promise<Requeue | undefined> {
-    this.#deps.admission.stepAside(key);
-    const { home, finishedAt } = workflow.status ?? {};
-    const again = { requeueAfterMs: why.againMs };
-    // A connection that is just being opened is not worth a write. A Workflow that ended and is to run again keeps its
-    // old status until the new round begins.
-    if (finishedAt !== undefined || (why.reason === 'Pending' && !showsObstacle(workflow))) return again;
-    const end = home === undefined ? neverStartedStatus(workflow, why, this.#deps) : undefined;
-    if (end !== undefined) return this.#finish(workflow, end);
-    const status = waitingStatus(workflow, why, this.#deps);
-    const due = await this.#deps.writer.writeIfDue(workflow, status, () => status);
-    return why.reason === 'OperatorFull' ? (due.again ?? again) : again;
-  }
-
   #statusOf(key: string, workflow: Workflow, driver: RunDriver): WorkflowStatus {
     const status = runStatus(workflow, driver, this.#begun.lostBefore(key), this.#deps);
     const { history, runCosts } = this.#deps;
@@ -242,11 +221,6 @@ export class WorkflowController implements Controller {
 /** An end is shown only when its result can be read and no further round follows. */
 function hasEnded(driver: RunDriver): boolean {
   return driver.stopped !== undefined || (driver.isConcluded && !driver.run.mayTryAgain);
-}
-
-/** Whether status gives a reason for not beginning that is outdated once its connection is being opened. */
-function showsObstacle({ status }: Workflow): boolean {
-  return status?.state !== undefined && status.state !== 'OperatorFull' && status.home === undefined;
 }
 
 function isRoundNoted({ status }: Workflow, round: number): boolean {

@@ -65,6 +65,7 @@ test('what needs attention is what waits for a person, and what failed within a 
       row('fine'),
       row('running', { state: 'Running' }),
       row('suspended', { state: 'Suspended' }),
+      row('backlog', { state: 'OperatorFull' }),
       row('stuck', { state: 'NoQueue', why: 'no TaskQueue takes it' }),
       row('failed', { state: 'Failed', finishedAt: '2026-12-24T11:00:00Z' }),
       row('failed-long-ago', { state: 'Failed', finishedAt: '2026-12-22T11:00:00Z' }),
@@ -73,7 +74,7 @@ test('what needs attention is what waits for a person, and what failed within a 
     pools: undefined,
     workers: undefined,
   };
-  expect(attentionOf(known, now).map(({ name }) => name)).toEqual(['stuck', 'failed']);
+  expect(attentionOf(known, now).map(({ name }) => name)).toEqual(['stuck', 'failed', 'backlog']);
 });
 
 const cannotRun = { status: 'False', reason: 'BeatCannotRun', message: 'no node' };

@@ -29,12 +29,12 @@ test('a run that leaves its line frees no room', () => {
 
 test('the line that holds least goes next', () => {
   const { ask, end } = admission(30);
-  expect([ask('a1 a2 a3 a4'), ask('b1'), end('a1')]).toEqual(['a1 a2 a3', '', 'b1']);
+  expect([ask('a1 a2 a3 a4'), ask('b1 b2', 5), end('a1')]).toEqual(['a1 a2 a3', 'b1', 'b2']);
 });
 
-test('beside a flood other lines get their floor, until all floors are taken', () => {
-  const { ask, end } = admission(20, 30);
-  expect([ask('a1 a2 a3'), ask('b1 b2 c1 d1'), end('c1')]).toEqual(['a1 a2', 'b1 c1', 'd1']);
+test('beside a flood other lines get their floor, and one run each when all floors are taken', () => {
+  const { ask, end } = admission(20, 20);
+  expect([ask('a1 a2 a3'), ask('b1 b2 b3', 5), ask('c1 c2', 5), end('c1')]).toEqual(['a1 a2', 'b1 b2', 'c1', 'c2']);
 });
 
 test('runs go on one by one when copies take all the room, however large they are', () => {
