@@ -94,7 +94,7 @@ const answers: Readonly<Record<WorkflowReason, (seen: Seen) => Why>> = {
   }),
   QueueMoved: movedAnswer,
   ConnectionNotReady: connectionAnswer,
-  OperatorFull: ({ message }) => ({ sentence: message, command: 'kubectl get workflows.arpeggio.dev -A' }),
+  OperatorFull: ({ message }) => ({ sentence: message, command: 'kubectl get taskqueues.arpeggio.dev -A' }),
   OperatorError: ({ message }) => ({
     sentence: message,
     command: 'kubectl logs -A -l app.kubernetes.io/component=operator --prefix --tail=100',

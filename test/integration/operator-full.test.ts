@@ -37,14 +37,12 @@ test('a further Workflow waits, and says the way out', async () => {
   expect(home).toBeUndefined();
 });
 
-test('cancel and deadline end a Workflow that waits', async () => {
-  await create('cancelled', { task: 'echo' }, 'OperatorFull');
+test('a Workflow that is cancelled while it waits runs its handlers, and no step', async () => {
+  const echo = { task: 'echo' };
+  await create('cancelled', { ...echo, linkError: [echo], finally: [echo] }, 'OperatorFull');
   await lab.patch('cancelled', { cancel: true });
-  const ends = [
-    await lab.untilState('cancelled', 'Cancelled'),
-    await create('late', { task: 'echo', deadline: '2s' }, 'DeadlineExceeded'),
-  ];
-  for (const { conditions } of ends) expect(conditions?.[0]?.message).toContain('before it could begin');
+  const { done, handlers } = await lab.untilState('cancelled', 'Cancelled');
+  expect([done, handlers?.map(({ state }) => state)]).toEqual([0, ['Succeeded', 'Succeeded']]);
 });
 
 test('a Workflow that waits is warned if Flux would make it for ever', async () => {

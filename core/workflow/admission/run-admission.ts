@@ -43,9 +43,10 @@ export class RunAdmission {
     return claim !== undefined && this.#waiting.get(claim.line)?.has(key) !== true;
   }
 
-  /** Puts a run at the end of its line, unless it has asked before. */
+  /** Puts a run at the end of its line, unless it stands there or was admitted. */
   ask(key: string, claim: Claim): void {
-    if (this.#claims.has(key)) return;
+    if (this.isAdmitted(key) || this.#claims.get(key)?.line === claim.line) return;
+    this.release(key);
     this.#claims.set(key, claim);
     this.#waiting.set(claim.line, (this.#waiting.get(claim.line) ?? new Map<string, Claim>()).set(key, claim));
   }

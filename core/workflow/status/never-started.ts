@@ -3,15 +3,10 @@ import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './verdict.ts';
 
 /**
- * Reasons with which a Workflow is known to have no run. An unreachable connection is none of them: its Redis may hold the
+ * Reasons that lie in the resources that users wrote. An unreachable connection is none of them: its Redis may hold the
  * run already. Once it is reachable again, the run ends like any other, with its handlers.
  */
-const withoutRun: ReadonlySet<WorkflowReason> = new Set([
-  'NoQueue',
-  'RouteConflict',
-  'TemplateNotFound',
-  'OperatorFull',
-]);
+const byWhatIsWritten: ReadonlySet<WorkflowReason> = new Set(['NoQueue', 'RouteConflict', 'TemplateNotFound']);
 
 /** A Workflow that cannot begin yet, for example because no TaskQueue takes its first task. */
 export interface NeverStarted {
@@ -34,7 +29,7 @@ export function endNeverStarted({ why, cancel, deadlineMs, ageMs }: NeverStarted
     reason,
     message: `${when} before it could begin, and no handler was called: ${why.reason}: ${why.message}`,
   });
-  if (!withoutRun.has(why.reason)) return undefined;
+  if (!byWhatIsWritten.has(why.reason)) return undefined;
   if (cancel) return end('Cancelled', 'it was cancelled');
   if (deadlineMs === undefined || ageMs < deadlineMs) return undefined;
   return end('DeadlineExceeded', `its deadline of ${durationText(deadlineMs)} passed`);

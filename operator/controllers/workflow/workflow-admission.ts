@@ -1,7 +1,7 @@
 import type { Plan } from '#core/canvas/plan.ts';
 import { isObjectless } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { RunAdmission, runRoomOf, type Claim } from '#core/workflow/admission/run-admission.ts';
 import { usualCopyBytes, weightOf } from '#core/workflow/admission/workflow-weight.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -10,7 +10,7 @@ import type { RunEngine } from '../../runs/run-engine.ts';
 import { largeBytesOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { Wait } from './workflow-home.ts';
-import { isLive, settingsOf } from './workflow-settings.ts';
+import { isLive } from './workflow-settings.ts';
 
 /** A Workflow is woken when it is admitted. Thousands may wait, so they seldom look by themselves. */
 const againMs = 600_000;
@@ -20,7 +20,7 @@ const message =
   'the operator has no memory for more runs, so this one begins when others have ended; ' +
   "to run more at once, delete ended Workflows or raise the chart's resources.limits.memory, up to 4Gi";
 
-type Deps = Pick<ControllerDeps, 'config' | 'reflectors' | 'objectless' | 'nowMs'>;
+type Deps = Pick<ControllerDeps, 'config' | 'reflectors' | 'objectless'>;
 
 interface Weighed {
   readonly uid: string;
@@ -63,10 +63,7 @@ export class WorkflowAdmission {
     if (engine.has(runUidOf(workflow))) this.#runs.hold(key, claim);
     else this.#runs.ask(key, claim);
     this.#admit(key);
-    if (this.#runs.isAdmitted(key)) return undefined;
-    const { deadlineMs = Infinity } = settingsOf(workflow);
-    const leftMs = Date.parse(workflow.metadata.creationTimestamp) + deadlineMs - this.#deps.nowMs();
-    return { reason: 'OperatorFull', message, againMs: leftMs > 0 ? Math.min(leftMs, againMs) : againMs };
+    return this.#runs.isAdmitted(key) ? undefined : { reason: 'OperatorFull', message, againMs };
   }
 
   /**
@@ -122,8 +119,12 @@ export class WorkflowAdmission {
   }
 }
 
-/** Tasks send canvases and may wait for them, so canvases do not stand behind the Workflows of their namespace. */
+/**
+ * Two kinds do not stand behind the Workflows of their namespace: cancelled ones, which only have their handlers to run,
+ * and canvases, for which the task that sent them may wait.
+ */
 function lineOf(workflow: Workflow): string {
   const { namespace } = workflow.metadata;
+  if ((workflow.spec as Partial<WorkflowSpec> | undefined)?.cancel === true) return `${namespace}/cancelled`;
   return sentCanvasOf(workflow) === undefined ? namespace : `${namespace}/sent`;
 }

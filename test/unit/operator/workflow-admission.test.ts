@@ -12,7 +12,7 @@ const plan = { steps: [] } as unknown as Plan;
 function fullOperator(isInRedis = false) {
   const workflows = new CountingCopy<Workflow>(() => []);
   const woken: string[] = [];
-  const deps = { config: { memoryBytes: 30_000 }, reflectors: { workflows }, nowMs: () => 0 };
+  const deps = { config: { memoryBytes: 30_000 }, reflectors: { workflows } };
   const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
   workflows.subscribe(({ key }) => admission.note(key));
   workflows.put(workflow('first', { home: {} }));
