@@ -1,13 +1,23 @@
-import { createServer, type Server } from 'node:http';
+import { createServer, type IncomingMessage, type Server } from 'node:http';
+import { readinessHeader } from '#core/execution/readiness-header.ts';
 
-/** Answers `GET /healthz` with 200 as long as nothing blocks the event loop of this process. Port 0 opens no server. */
-export function openHealth(port: number): Server | undefined {
+/**
+ * Answers `GET /healthz` with 200 as long as nothing blocks the event loop of this process. The readiness probe gets 503
+ * until the worker is online. Port 0 opens no server.
+ */
+export function openHealth(port: number, isOnline: () => boolean): Server | undefined {
   if (port === 0) return undefined;
   const server = createServer((request, response) => {
-    response.writeHead(request.url === '/healthz' ? 200 : 404, { 'content-type': 'text/plain' });
-    response.end(request.url === '/healthz' ? 'ok\n' : 'not found\n');
+    const [status, text] = answerTo(request, isOnline());
+    response.writeHead(status, { 'content-type': 'text/plain' });
+    response.end(`${text}\n`);
   });
   server.listen(port);
   server.unref();
   return server;
+}
+
+function answerTo({ url, headers }: IncomingMessage, isOnline: boolean): readonly [number, string] {
+  if (url !== '/healthz') return [404, 'not found'];
+  return isOnline || headers[readinessHeader] === undefined ? [200, 'ok'] : [503, 'the worker is not online yet'];
 }

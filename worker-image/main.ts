@@ -35,9 +35,10 @@ const HAND_BACK_MS = 15_000;
 async function run(config: Config, log: Logger): Promise<number> {
   const { queues, concurrency, podUid } = config;
   let isConnected = false;
+  let isOnline = false;
   void stopSignal.then((signal) => isConnected || leave(log, signal));
   const ownError = firstOwnError(log, () => isConnected);
-  const health = openHealth(config.healthPort);
+  const health = openHealth(config.healthPort, () => isOnline);
   const runners = await openRunners(config, log);
   log.info({ version, tasks: [...runners.tasks.keys()], queues, concurrency }, 'the tasks are loaded');
 
@@ -46,6 +47,7 @@ async function run(config: Config, log: Logger): Promise<number> {
   const tracing = await openTraces('arpeggio-worker', { ratio: config.traceRatio, about: aboutOf(config), log });
   const { worker, lease } = openWorker(config, { runners, connections, log, tracing });
   await lease.begun();
+  isOnline = true;
   worker.start();
 
   const reason = await Promise.race([stopSignal, ownError]);

@@ -9,6 +9,8 @@ export interface PodFacts {
   /** The first sidecar or init container that does not get going, and what Kubernetes says of it. */
   readonly failingContainer?: { readonly name: string; readonly said: string };
   readonly isReady: boolean;
+  /** Its container runs, and has passed its startup probe if it has one. */
+  readonly hasStarted?: boolean;
   /** Why its container waits, in Kubernetes' words, such as `ImagePullBackOff`. */
   readonly waitingReason?: string;
   readonly waitingMessage?: string;
@@ -19,6 +21,8 @@ export interface PodFacts {
   readonly readySinceMs?: number;
   /** For how long its container has been running without a worker that reports to the broker. */
   readonly silentForMs?: number;
+  /** Kubernetes counts it as ready, although no worker has come online in it. */
+  readonly seemsReady?: boolean;
   /** Since the pod started, or since its worker last stopped being ready. */
   readonly unreadySinceMs?: number;
   /** How its container last ended. */

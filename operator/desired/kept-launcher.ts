@@ -1,8 +1,8 @@
-import { createHash } from 'node:crypto';
 import { canonicalJson } from '#core/base/json-text.ts';
 import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-terms.ts';
 import type { Deployment } from '../observed/observed-objects.ts';
 import type { DesiredDeployment } from './deployment.ts';
+import { digestOf } from './digest.ts';
 import type { Launcher } from './runtimes/launcher.ts';
 
 /** On Deployments of Celery pools: digests of the pods without their launcher, and of the launcher. */
@@ -72,8 +72,4 @@ function withLauncher({ metadata, spec }: DesiredDeployment, { words, probe }: L
 function digestsOf(desired: DesiredDeployment, { words, probe }: Launcher): string {
   const others = canonicalJson(withLauncher(desired, { words: [''], probe }).spec.template);
   return `${digestOf(others)}.${digestOf(words.join(''))}`;
-}
-
-function digestOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }

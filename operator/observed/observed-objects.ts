@@ -8,8 +8,10 @@ export interface Deployment extends KubeObject {
       readonly metadata?: { readonly annotations?: Readonly<Record<string, string>> };
       readonly spec?: {
         readonly containers?: readonly {
+          readonly name?: string;
           readonly command?: readonly string[];
           readonly args?: readonly string[];
+          readonly readinessProbe?: object;
           readonly startupProbe?: { readonly exec?: { readonly command?: readonly string[] } };
         }[];
         readonly volumes?: readonly ObservedVolume[];
@@ -63,6 +65,7 @@ export interface ContainerStatus {
   readonly name: string;
   readonly image?: string;
   readonly restartCount?: number;
+  readonly started?: boolean;
   readonly state?: {
     readonly waiting?: { readonly reason?: string; readonly message?: string };
     readonly running?: object;

@@ -11,12 +11,14 @@ export function workerOf({ status }: Pod): ContainerStatus | undefined {
 /** The facts about a pod that the conditions of its pool are judged by. */
 export function podFactsOf(pod: Pod): PodFacts {
   const { metadata, status: { conditions = [] } = {} } = pod;
+  const worker = workerOf(pod) ?? { name: '' };
   return {
     name: metadata.name,
     ...schedulingOf(pod, conditions),
     ...readinessOf(conditions),
     ...defined({ createdAtMs: msOf(metadata.creationTimestamp), failingContainer: failingContainerOf(pod) }),
-    ...containerFactsOf(workerOf(pod) ?? { name: '' }),
+    ...containerFactsOf(worker),
+    ...(worker.started === true ? { hasStarted: true } : {}),
   };
 }
 

@@ -7,6 +7,8 @@ const files = {
   'broken.py': 'import not_in_this_image',
   'good-tasks.ts': "export const greet = () => 'hello';",
   'broken-tasks.ts': "import 'not-in-this-image';",
+  // Longer than the `minReadySeconds` of the Deployment.
+  'late-tasks.ts': "await new Promise((end) => setTimeout(end, 15_000));\nthrow new Error('the model is missing');",
 };
 
 function celeryRelease(name: string): object {
@@ -22,7 +24,7 @@ function typescriptRelease(name: string): object {
 /** A rollout of code that cannot be imported. */
 export function testBrokenReleases(lab: EffectsLab): void {
   beforeAll(async () => {
-    for (const release of ['good', 'broken']) {
+    for (const release of ['good', 'broken', 'late']) {
       const own = Object.entries(files).filter(([name]) => name.startsWith(release));
       const literals = own.map(([name, text]) => `--from-literal=${name}=${text}`);
       await lab.kubectl('create', 'configmap', `release-${release}`, ...literals);
@@ -31,17 +33,18 @@ export function testBrokenReleases(lab: EffectsLab): void {
   afterAll(() => lab.clear());
 
   test.for([
-    { name: 'celery', releaseOf: celeryRelease },
-    { name: 'typescript', releaseOf: typescriptRelease },
+    { name: 'celery', releaseOf: celeryRelease, broken: 'broken' },
+    { name: 'typescript', releaseOf: typescriptRelease, broken: 'broken' },
+    { name: 'slow-typescript', releaseOf: typescriptRelease, broken: 'late' },
   ])('a $name release that cannot be imported leaves the only pod of a pool at work', async (row, { expect }) => {
-    const { name, releaseOf } = row;
+    const { name, releaseOf, broken } = row;
     const greet = { task: 'greet', queue: name };
     await lab.apply(queueOf(name), poolOf(name, name, { replicas: 1, ...releaseOf('good') }));
     expect(await lab.run(`${name}-before`, { chain: [greet] })).toMatchObject({ result: 'hello' });
     await lab.kubectl('rollout', 'status', `deployment/${name}`, '--timeout=240s');
     const [healthy] = await lab.podsOf(name);
 
-    await lab.apply(poolOf(name, name, { replicas: 1, ...releaseOf('broken') }));
+    await lab.apply(poolOf(name, name, { replicas: 1, ...releaseOf(broken) }));
     const path = 'jsonpath={.items[*].status.containerStatuses[0].restartCount}';
     const restarts = async (): Promise<number> =>
       Math.max(

@@ -73,7 +73,7 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolPass): PoolReadyFacts {
 
 /** Kubernetes also counts pods in which no worker has come online. */
 function readyReplicasOf({ deployment, seen }: PoolPass): number {
-  const silent = seen.pods.filter(({ silentForMs }) => silentForMs !== undefined).length;
+  const silent = seen.pods.filter(({ seemsReady }) => seemsReady === true).length;
   return Math.max(0, (deployment?.status?.readyReplicas ?? 0) - silent);
 }
 

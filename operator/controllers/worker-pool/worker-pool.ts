@@ -11,6 +11,7 @@ import type { Controller, Requeue } from '../../control/controller.ts';
 import { type ConnectionMounts, mountsIn, mountsOf } from '../../desired/connection-volume.ts';
 import { buildDeployment } from '../../desired/deployment.ts';
 import { keepLauncher } from '../../desired/kept-launcher.ts';
+import { withReadinessProbe } from '../../desired/readiness-probe.ts';
 import type { LastTasks } from '../../observed/last-tasks.ts';
 import { mixedRuntimes } from '../../observed/mixed-runtimes.ts';
 import { poolsNaming } from '../../observed/serving-pools.ts';
@@ -156,7 +157,9 @@ export class WorkerPoolController implements Controller {
       }),
     });
     const kept =
-      pool.spec.runtime === 'Celery' ? keepLauncher(desired, { ...seen, isWorking: isWorking(seen) }) : desired;
+      pool.spec.runtime === 'Celery'
+        ? keepLauncher(desired, { ...seen, isWorking: isWorking(seen) })
+        : withReadinessProbe(desired, seen.deployment);
     return state.applier.apply(kept, { existing: seen.deployment, ownerUid: pool.metadata.uid });
   }
 

@@ -8,21 +8,23 @@ import { buildEnvironment, type EnvironmentInputs } from '../worker-environment.
 const workerUser = 65_532;
 const healthPort = 8080;
 
+/** What the kubelet asks the worker. */
+export const healthRequest = { path: '/healthz', port: healthPort } as const;
+
 /** Pods of Arpeggio's own worker. What stands here is in pods that run: any change replaces them at the next upgrade. */
 export function typescriptRuntime(pool: WorkerPool, inputs: EnvironmentInputs): PodRuntime {
   return {
     user: { runAsUser: pool.spec.runAsUser ?? workerUser, runAsGroup: workerUser, fsGroup: workerUser },
     graceSeconds: inputs.drainSeconds + handBackSeconds,
-    // A worker whose tasks cannot be loaded ends within seconds. A startup probe would change the released pods.
+    // Older worker images pass the readiness probe before their tasks are loaded. If that fails, most end within seconds.
     minReadySeconds: 10,
     folders: [],
     container: {
       env: buildEnvironment(pool, inputs, limitsOf(pool)),
       ports: [{ name: 'health', containerPort: healthPort }],
-      // There is no readiness probe: a ReplicaSet removes unready pods first, and these could be the busiest. The
-      // liveness probe allows five minutes, since one task that blocks everything else must not look like a dead worker.
+      // It allows five minutes, since one task that blocks everything else must not look like a dead worker.
       livenessProbe: {
-        httpGet: { path: '/healthz', port: healthPort },
+        httpGet: healthRequest,
         periodSeconds: 30,
         timeoutSeconds: 5,
         failureThreshold: 10,

@@ -4,6 +4,8 @@ import { expect, test } from 'vitest';
 import { canonicalJson } from '#core/base/json-text.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool.ts';
 import { buildDeployment, type DeploymentInputs } from '#operator/desired/deployment.ts';
+import { withReadinessProbe } from '#operator/desired/readiness-probe.ts';
+import type { Deployment } from '#operator/observed/observed-objects.ts';
 
 interface Recorded {
   readonly pool: WorkerPoolSpec;
@@ -19,6 +21,8 @@ test.each(recorded)(
   ({ pool, inputs, template }) => {
     const metadata = { name: 'train', namespace: 'ml', uid: 'pool-uid', resourceVersion: '1', generation: 1 };
     const object = { apiVersion: 'arpeggio.dev/v1alpha1', kind: 'WorkerPool', metadata, spec: pool } as WorkerPool;
-    expect(canonicalJson(buildDeployment(object, inputs).spec.template)).toBe(canonicalJson(template));
+    const running = { metadata, spec: { replicas: 1, template } } as Deployment;
+    const desired = withReadinessProbe(buildDeployment(object, inputs), running);
+    expect(canonicalJson(desired.spec.template)).toBe(canonicalJson(template));
   },
 );

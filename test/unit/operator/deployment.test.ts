@@ -142,10 +142,6 @@ describe('the Deployment of a pool', () => {
     expect(podOf().shareProcessNamespace).toBe(true);
   });
 
-  test('has no readiness probe, which work could fail', () => {
-    expect(containerOf()).not.toHaveProperty('readinessProbe');
-  });
-
   test.each([
     { why: 'none by default', spec: {}, want: false },
     { why: 'that of the account named', spec: { serviceAccountName: 'trainer' }, want: true },

@@ -19,3 +19,14 @@ test('nothing is held against a pod while the broker cannot be asked', () => {
   const online = new OnlineWorkers();
   expect(online.judge({ pods: [pod] }, 0)).toEqual([pod]);
 });
+
+test('a container that runs without a worker is silent, whether Kubernetes counts it as ready or not', () => {
+  const probed = { ...pod, name: 'probed', isReady: false, hasStarted: true };
+  const pulling = { ...pod, name: 'pulling', isReady: false };
+  const facts = new OnlineWorkers().judge({ pods: [pod, probed, pulling], reporting: nobody }, 0);
+  expect(facts.map(({ silentForMs, seemsReady }) => [silentForMs, seemsReady])).toEqual([
+    [0, true],
+    [0, false],
+    [undefined, undefined],
+  ]);
+});

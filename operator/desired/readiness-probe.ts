@@ -1,0 +1,43 @@
+import type { V1Probe } from '@kubernetes/client-node';
+import { canonicalJson } from '#core/base/json-text.ts';
+import { readinessHeader } from '#core/execution/readiness-header.ts';
+import type { Deployment } from '../observed/observed-objects.ts';
+import type { DesiredDeployment } from './deployment.ts';
+import type { Desired } from './desired.ts';
+import { digestOf } from './digest.ts';
+import { healthRequest } from './runtimes/typescript.ts';
+
+/** On Deployments of TypeScript pools whose pods an older operator made without the probe: a digest of these pods. */
+const unprobedAnnotation = 'arpeggio.dev/unprobed-pods';
+
+/**
+ * A pod is ready once its worker is online, so that a rollout never replaces working pods by broken ones. A startup
+ * probe would switch the liveness probe off for a worker whose first task blocks it for ever.
+ */
+const readinessProbe: Desired<V1Probe> = {
+  httpGet: { ...healthRequest, httpHeaders: [{ name: readinessHeader, value: 'true' }] },
+  periodSeconds: 2,
+  timeoutSeconds: 60,
+  // Work must never make a pod unready: a ReplicaSet removes unready pods first, and these could be the busiest.
+  failureThreshold: 2 ** 31 - 1,
+};
+
+/**
+ * Gives the pods of a TypeScript pool their readiness probe. An upgrade of the operator replaces no pod for it: pods
+ * without the probe stay until the pool changes or is at zero.
+ */
+export function withReadinessProbe(desired: DesiredDeployment, existing: Deployment | undefined): DesiredDeployment {
+  const { metadata, spec } = desired;
+  if (existing !== undefined && hasUnprobedPods(existing)) {
+    const digest = digestOf(canonicalJson(spec.template));
+    const isUnchanged = (existing.metadata.annotations?.[unprobedAnnotation] ?? digest) === digest;
+    if (isUnchanged) return { metadata: { ...metadata, annotations: { [unprobedAnnotation]: digest } }, spec };
+  }
+  const containers = (spec.template.spec?.containers ?? []).map((worker) => ({ ...worker, readinessProbe }));
+  return { metadata, spec: { ...spec, template: { ...spec.template, spec: { ...spec.template.spec, containers } } } };
+}
+
+function hasUnprobedPods({ spec }: Deployment): boolean {
+  const containers = spec?.template?.spec?.containers ?? [];
+  return spec?.replicas !== 0 && containers.some((each) => each.name === 'worker' && each.readinessProbe === undefined);
+}
