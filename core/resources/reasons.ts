@@ -72,6 +72,7 @@ export const workflowEventReasons = {
   RetryRequested: 'spec.retryFailed was raised: what failed, was lost or was cancelled runs again in a new round.',
   RetryRefused:
     'spec.retryFailed asks for a round, and spec.cancel is true: no round begins; the message says what to set.',
+  OperatorFull: 'spec.retryFailed asks for a round, which waits until the operator has memory for it.',
   DataLost: 'The Redis of the run lost data; the message counts what runs again.',
   NoWorkerPool: 'Tasks wait in a TaskQueue that no WorkerPool serves, and nobody has taken anything from it for 10 s.',
   HandlerFailed:

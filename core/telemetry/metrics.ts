@@ -123,7 +123,7 @@ export const metrics = {
   arpeggio_workflows: {
     type: 'Gauge',
     labels: ['namespace', 'state'],
-    help: 'Workflows that exist, and live runs without an object, by the state that `kubectl get workflows` shows.',
+    help: 'Workflows that exist, and live runs without an object, by the state that `kubectl get workflows` shows, such as `Running` or `OperatorFull`.',
   },
   arpeggio_workflow_nodes: {
     type: 'Gauge',

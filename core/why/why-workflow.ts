@@ -17,11 +17,14 @@ export function whyWorkflow(workflow: Workflow, around: Surroundings = {}): Why 
   const condition = conditionOf(workflow, 'Succeeded');
   if (condition === undefined || status === undefined)
     return { sentence: 'the operator has not begun it yet', command: 'kubectl arpeggio doctor' };
-  if (asksForRound(workflow)) return { sentence: 'it runs again soon: spec.retryFailed was raised' };
+  if (asksForRound(workflow)) return { sentence: roundAsked, command: describeRun(workflow) };
   const seen: Seen = { workflow, status, message: condition.message, around };
   const answer = answers[condition.reason as WorkflowReason] as ((seen: Seen) => Why) | undefined;
   return answer?.(seen) ?? { sentence: condition.message, command: describeRun(workflow) };
 }
+
+/** Only an event can say that the round waits, because status still shows the earlier end. */
+const roundAsked = 'spec.retryFailed was raised: it runs again as soon as the operator has room for it';
 
 const mayGoOn: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
 

@@ -141,6 +141,12 @@ const rows: readonly Row[] = [
     // Another program, or one that stands by.
     silent: { 'nodejs_eventloop_lag_p99_seconds{instance="1"}': '2x100', 'arpeggio_leader{instance="1"}': '0x100' },
   },
+  {
+    alert: 'ArpeggioOperatorFull',
+    fires: { 'arpeggio_workflows{namespace="a",state="OperatorFull"}': '1x100' },
+    silent: { 'arpeggio_workflows{namespace="a",state="OperatorFull"}': '0x80 500x20' },
+    labels: { namespace: 'a' },
+  },
 ];
 
 test('each alert fires when it should, and not beside that', () => {

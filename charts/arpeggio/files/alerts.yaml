@@ -93,3 +93,9 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The operator is {{ $value | humanizeDuration }} late with everything: it lacks processor time."
+      - alert: ArpeggioOperatorFull
+        expr: max by (namespace) (arpeggio_workflows{state="OperatorFull"}) > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $value }} Workflows in {{ $labels.namespace }} wait, because the operator has no memory for their runs."

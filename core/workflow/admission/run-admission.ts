@@ -51,11 +51,12 @@ export class RunAdmission {
     this.#waiting.set(claim.line, (this.#waiting.get(claim.line) ?? new Map<string, Claim>()).set(key, claim));
   }
 
-  /** Counts a run with its present size, whether there is room or not. */
+  /** Counts a run with its present size, whether there is room or not. It stays in the line that admitted it. */
   hold(key: string, claim: Claim): void {
+    const { line } = (this.isAdmitted(key) ? this.#claims.get(key) : undefined) ?? claim;
     this.release(key);
-    this.#claims.set(key, claim);
-    this.#count(claim.line, claim.bytes);
+    this.#claims.set(key, { line, bytes: claim.bytes });
+    this.#count(line, claim.bytes);
   }
 
   /** Frees the room of a run, or its place in its line. */

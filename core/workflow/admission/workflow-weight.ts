@@ -1,4 +1,5 @@
 import type { Workflow } from '#core/resources/workflow.ts';
+import type { RunOutline } from './run-outline.ts';
 
 /** Bytes of the heap of Node 24 after a full collection, rounded up. */
 const bytes = { copy: 1_800, object: 24, field: 8, text: 16, run: 12_500, step: 450, task: 40 };
@@ -21,17 +22,17 @@ export interface WorkflowWeight {
 }
 
 /**
- * `steps`: those of its plan. Without them it is taken to have as many as its status and its size allow. `canvasBytes`:
- * the size of a canvas that is compressed or kept apart.
+ * Without an `outline` it is taken to have as many steps as its status and its size allow. `canvasBytes`: the
+ * size of a canvas that is compressed or kept apart.
  */
-export function weightOf(workflow: Workflow, steps?: number, canvasBytes = 0): WorkflowWeight {
+export function weightOf(workflow: Workflow, outline?: RunOutline, canvasBytes = 0): WorkflowWeight {
   const specBytes = parsedBytes(workflow.spec);
-  const tasks = workflow.status?.total ?? 0;
+  const tasks = Math.max(workflow.status?.total ?? 0, outline?.mapTasks ?? 0);
   const sourceBytes = specBytes + Math.min(Math.ceil(canvasBytes), mostCanvasBytes);
-  const planBytes = sourceBytes + bytes.step * (steps ?? Math.min(tasks, Math.ceil(sourceBytes / leastStepBytes)));
+  const steps = outline?.steps ?? Math.min(tasks, Math.ceil(sourceBytes / leastStepBytes));
   return {
     copyBytes: bytes.copy + specBytes + parsedBytes([workflow.metadata, workflow.status]),
-    runBytes: bytes.run + planBytes + bytes.task * tasks,
+    runBytes: bytes.run + sourceBytes + bytes.step * steps + bytes.task * tasks,
   };
 }
 

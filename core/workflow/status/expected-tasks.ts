@@ -4,7 +4,7 @@ import { memberCount, writtenItems } from '../state/items.ts';
 import { forEachSlotOf } from '../state/layout.ts';
 
 /** The number of tasks in maps that have not begun, if the spec itself tells it. */
-export function expectedTasks({ plan, state }: RunView): number {
+export function expectedTasks({ plan, state }: Pick<RunView, 'plan' | 'state'>): number {
   let tasks = 0;
   for (const step of plan.steps) {
     if (step.kind !== 'Map' || step.over.from === 'Input' || state.maps.has(step.index)) continue;

@@ -1,4 +1,5 @@
 import { defined } from '#core/base/defined.ts';
+import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -19,14 +20,25 @@ interface Deps extends Pick<ControllerDeps, 'runCosts' | 'config' | 'nowMs'> {
 export class RunlessStatuses {
   readonly #deps: Deps;
   readonly #events: WorkflowEvents;
+  /** By the key of the Workflow: when that is deleted, its UID can no longer be looked up. */
+  readonly #shownUids = new Map<string, string>();
 
   constructor(deps: Deps, events: WorkflowEvents) {
     this.#deps = deps;
     this.#events = events;
   }
 
+  /** Lets the writer forget an earlier Workflow with this key, if that was deleted or another one has taken its name. */
+  forgetPredecessor(key: string, workflow: Workflow | undefined): void {
+    const uid = this.#shownUids.get(key);
+    if (uid === undefined || (workflow !== undefined && runUidOf(workflow) === uid)) return;
+    this.#deps.writer.forget(uid);
+    this.#shownUids.delete(key);
+  }
+
   /** Writes the status of a Workflow that gets no run or has lost its run. */
   async finish(workflow: Workflow, status: WorkflowStatus): Promise<undefined> {
+    this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
     const cost = this.#deps.runCosts?.shownOf(workflow, status);
     await this.#deps.writer.write(workflow, { ...status, ...defined({ cost }) });
     this.#events.recordChange(workflow, status);
@@ -49,6 +61,7 @@ export class RunlessStatuses {
     const end = home === undefined ? neverStartedStatus(workflow, why, this.#deps) : undefined;
     if (end !== undefined) return this.finish(workflow, end);
     const status = waitingStatus(workflow, why, this.#deps);
+    this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
     const due = await this.#deps.writer.writeIfDue(workflow, status, () => status);
     if (due.written && state === undefined) this.#events.recordChange(workflow, status);
     return { requeueAfterMs: Math.min(why.againMs, due.again?.requeueAfterMs ?? Infinity) };

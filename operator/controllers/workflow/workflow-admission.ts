@@ -1,8 +1,8 @@
-import type { Plan } from '#core/canvas/plan.ts';
 import { isObjectless } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { RunAdmission, runRoomOf, type Claim } from '#core/workflow/admission/run-admission.ts';
+import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { usualCopyBytes, weightOf } from '#core/workflow/admission/workflow-weight.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { workflowAt } from '../../objectless/objectless-runs.ts';
@@ -22,12 +22,16 @@ const message =
 
 type Deps = Pick<ControllerDeps, 'config' | 'reflectors' | 'objectless'>;
 
+interface Planned {
+  readonly generation: number | undefined;
+  readonly outline: RunOutline;
+}
+
 interface Weighed {
   readonly uid: string;
   readonly isObject: boolean;
   readonly copyBytes: number;
-  /** Of its plan, once that was made. */
-  readonly steps: number | undefined;
+  readonly planned: Planned | undefined;
 }
 
 /** Lets Workflows wait while the operator has no memory for their runs. A run that has begun always goes on. */
@@ -54,10 +58,18 @@ export class WorkflowAdmission {
     this.#admit();
   }
 
-  /** Asks for room. Undefined if the run may begin. */
-  waitOf(workflow: Workflow, plan: Plan, engine: Pick<RunEngine, 'has'>): Wait | undefined {
+  /** The outline of a Workflow that waits for room, unless the Workflow has changed since. */
+  waitingOutlineOf(workflow: Workflow): RunOutline | undefined {
     const key = keyOf(workflow);
-    const claim = this.#weigh(key, plan.steps.length);
+    const { uid, planned } = this.#weighed.get(key) ?? {};
+    const isCurrent = uid === runUidOf(workflow) && planned?.generation === workflow.metadata.generation;
+    return isCurrent && !this.#runs.isAdmitted(key) ? planned.outline : undefined;
+  }
+
+  /** Asks for room. Undefined if the run may begin. */
+  waitOf(workflow: Workflow, outline: RunOutline, engine: Pick<RunEngine, 'has'>): Wait | undefined {
+    const key = keyOf(workflow);
+    const claim = this.#weigh(key, { generation: workflow.metadata.generation, outline });
     // It has ended or was deleted while its plan was made.
     if (claim === undefined) return undefined;
     if (engine.has(runUidOf(workflow))) this.#runs.hold(key, claim);
@@ -81,7 +93,7 @@ export class WorkflowAdmission {
   }
 
   /** Counts the Workflow as it is now. Returns what its run needs, if it is to have one. */
-  #weigh(key: string, planned?: number): Claim | undefined {
+  #weigh(key: string, planned?: Planned): Claim | undefined {
     const [workflow, before] = [workflowAt(key, this.#deps), this.#weighed.get(key)];
     this.#countCopy(before, -1);
     if (workflow === undefined) {
@@ -91,7 +103,7 @@ export class WorkflowAdmission {
     }
     const same = before?.uid === runUidOf(workflow) ? before : undefined;
     if (same === undefined) this.#runs.release(key);
-    return this.#count(key, workflow, planned ?? same?.steps);
+    return this.#count(key, workflow, planned ?? same?.planned);
   }
 
   #leaveLine(key: string): undefined {
@@ -104,9 +116,9 @@ export class WorkflowAdmission {
     if (weighed?.isObject === true) this.#objects += times;
   }
 
-  #count(key: string, workflow: Workflow, steps: number | undefined): Claim | undefined {
-    const { copyBytes, runBytes } = weightOf(workflow, steps, largeBytesOf(workflow));
-    const weighed = { uid: runUidOf(workflow), isObject: !isObjectless(workflow), copyBytes, steps };
+  #count(key: string, workflow: Workflow, planned: Planned | undefined): Claim | undefined {
+    const { copyBytes, runBytes } = weightOf(workflow, planned?.outline, largeBytesOf(workflow));
+    const weighed = { uid: runUidOf(workflow), isObject: !isObjectless(workflow), copyBytes, planned };
     this.#weighed.set(key, weighed);
     this.#countCopy(weighed, 1);
     if (!isLive(workflow) || workflow.metadata.deletionTimestamp !== undefined) {

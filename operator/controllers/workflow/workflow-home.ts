@@ -1,5 +1,6 @@
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
+import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { type ConnectionState, failureOf, type OpenConnection } from '../../connections/connection-state.ts';
 import type { Router } from '../../runs/ports/route.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
@@ -29,9 +30,9 @@ export interface HomeDeps extends Pick<ControllerDeps, 'connections' | 'engines'
  * The home that status names, which never changes. A run that has not begun gets the connection of its first task's
  * queue.
  */
-export function homeOf(workflow: Workflow, planned: PlannedWorkflow, deps: HomeDeps): FoundHome {
+export function homeOf(workflow: Workflow, outline: RunOutline, deps: HomeDeps): FoundHome {
   const { namespace } = workflow.metadata;
-  const name = workflow.status?.home?.connection ?? firstConnection(namespace, planned, deps);
+  const name = workflow.status?.home?.connection ?? firstConnection(namespace, outline, deps);
   if (typeof name !== 'string') return { ...name, againMs: waitMs };
   const state = deps.connections.get({ namespace, name });
   const error = homeError(name, state);
@@ -65,10 +66,9 @@ export function sendingError(name: string, state: ConnectionState): HomeError | 
 
 function firstConnection(
   namespace: string,
-  { firstTask, spec: { defaultQueue } }: PlannedWorkflow,
+  { firstTask: { task, queue, path }, defaultQueue }: RunOutline,
   { routesOf }: HomeDeps,
 ): string | { readonly reason: WorkflowReason; readonly message: string } {
-  const { task = '', queue, path = 'spec' } = firstTask ?? {};
   const found = routesOf(namespace).find({ task, queue, defaultQueue });
   if ('queue' in found) return found.queue.connection;
   return { reason: found.reason, message: `${path}: ${found.message}` };

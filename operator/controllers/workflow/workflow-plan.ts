@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto';
 import { planOf } from '#core/canvas/compile.ts';
 import type { Canvas } from '#core/canvas/element.ts';
-import type { Plan, TaskStep } from '#core/canvas/plan.ts';
+import type { Plan } from '#core/canvas/plan.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { asCopy } from '#core/from-celery/canvas-of-spec.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
+import { outlineOf, type RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { frozenText } from '#core/workflow/publish/digest.ts';
 import { lateEta } from '#core/workflow/decide/late-eta.ts';
 import { canvasOfSpec, isReference } from '#io/compression/packed-canvas.ts';
@@ -19,8 +20,8 @@ export interface PlannedWorkflow {
   readonly plan: Plan;
   readonly digest: string;
   readonly spec: WorkflowSpec;
-  /** The task whose queue decides the home of the run. Undefined for a Workflow without tasks. */
-  readonly firstTask: TaskStep | undefined;
+  /** Undefined for a Workflow without tasks. */
+  readonly outline: RunOutline | undefined;
 }
 
 /** Whether the canvas of this Workflow is too large for it, and is kept in Redis. */
@@ -50,7 +51,7 @@ export function plannedWorkflow(workflow: Workflow, apart?: string): Result<Plan
       .update(frozenText(workflow.spec as object))
       .digest('hex'),
     spec: parsed.value,
-    firstTask: plan.steps.find((step): step is TaskStep => step.kind === 'Task'),
+    outline: outlineOf(plan, parsed.value.defaultQueue),
   });
 }
 

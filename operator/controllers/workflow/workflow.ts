@@ -4,6 +4,7 @@ import { runUidOf } from '#core/resources/run-uid.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { slotBytes } from '#core/workflow/state/slots.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
@@ -20,7 +21,7 @@ import { loss, shownRun } from './shown-run.ts';
 import type { WorkflowAdmission } from './workflow-admission.ts';
 import { WorkflowEvents } from './workflow-events.ts';
 import { expireIfDue } from './workflow-expiry.ts';
-import { homeOf, routerFor, type HomeDeps } from './workflow-home.ts';
+import { homeOf, routerFor, type FoundHome, type HomeDeps } from './workflow-home.ts';
 import { plannedWithApart } from './planned-with-apart.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
 import { completed, emptyStatus, runStatus, restoredStatus, waitingStatus } from './workflow-report.ts';
@@ -67,6 +68,7 @@ export class WorkflowController implements Controller {
   async reconcile(key: string): Promise<Requeue | undefined> {
     const workflow = this.#wanted(key);
     await this.#begun.dropPredecessor(key, workflow);
+    this.#runless.forgetPredecessor(key, workflow);
     const isGone = workflow === undefined || workflow.metadata.deletionTimestamp !== undefined;
     if (isGone || isUnlisted(workflow, this.#deps.reflectors)) {
       this.#deps.admission.release(key);
@@ -98,14 +100,27 @@ export class WorkflowController implements Controller {
     const restored = restoredStatus(workflow, this.#deps);
     if (restored !== undefined) return this.#runless.finish(workflow, restored);
     if (unresolvedTemplateOf(workflow.spec) !== undefined) return this.#resolve(workflow);
+    // A change of one queue wakes all Workflows that wait, and planning a thousand steps takes 14 ms.
+    const known = this.#deps.admission.waitingOutlineOf(workflow);
+    const place = known && this.#placeOf(workflow, known);
+    return place !== undefined && 'reason' in place
+      ? this.#runless.wait(workflow, place)
+      : this.#planAndTake(key, workflow);
+  }
+
+  /** The home of a run that has room there, or why it waits. */
+  #placeOf(workflow: Workflow, outline: RunOutline): FoundHome {
+    const home = homeOf(workflow, outline, this.#deps);
+    return 'reason' in home ? home : (this.#deps.admission.waitOf(workflow, outline, home.engine) ?? home);
+  }
+
+  async #planAndTake(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     const planned = await plannedWithApart(workflow, this.#deps);
     if (!planned.ok) return this.#runless.finish(workflow, waitingStatus(workflow, refusal(planned.error), this.#deps));
-    const { plan, firstTask } = planned.value;
-    if (firstTask === undefined) return this.#runless.finish(workflow, emptyStatus(workflow, plan, this.#deps));
-    const home = homeOf(workflow, planned.value, this.#deps);
+    const { plan, outline } = planned.value;
+    if (outline === undefined) return this.#runless.finish(workflow, emptyStatus(workflow, plan, this.#deps));
+    const home = this.#placeOf(workflow, outline);
     if ('reason' in home) return this.#runless.wait(workflow, home);
-    const full = this.#deps.admission.waitOf(workflow, plan, home.engine);
-    if (full !== undefined) return this.#runless.wait(workflow, full);
     const [driver] = await Promise.all([
       this.#take(key, workflow, { planned: planned.value, ...home }),
       this.#deps.history?.prepare(workflow, plan, home.connection.ref.name),

@@ -1,12 +1,19 @@
 import { expect, test } from 'vitest';
-import type { Plan } from '#core/canvas/plan.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admission.ts';
+import { plannedWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { CountingCopy } from '../../support/object-copies.ts';
 
 const workflow = (name: string, status: object = {}, resourceVersion = '1') =>
   ({ metadata: { namespace: 'a', name, uid: name, resourceVersion }, spec: {}, status }) as Workflow;
-const plan = { steps: [] } as unknown as Plan;
+
+function outlineOf(spec: object) {
+  const planned = plannedWorkflow({ ...workflow('any'), spec });
+  if (!planned.ok || planned.value.outline === undefined) throw new Error('the spec has no run');
+  return planned.value.outline;
+}
+
+const small = outlineOf({ task: 'a' });
 
 /** The run `first` takes all the room, and `next` asks for some. */
 function fullOperator(isInRedis = false) {
@@ -17,7 +24,7 @@ function fullOperator(isInRedis = false) {
   workflows.subscribe(({ key }) => admission.note(key));
   workflows.put(workflow('first', { home: {} }));
   workflows.put(workflow('next'));
-  return { workflows, admission, woken, wait: admission.waitOf(workflow('next'), plan, { has: () => isInRedis }) };
+  return { workflows, admission, woken, wait: admission.waitOf(workflow('next'), small, { has: () => isInRedis }) };
 }
 
 test.each(['has ended', 'was deleted'])('a run that %s keeps its room until its driver is gone', (how) => {
@@ -37,4 +44,29 @@ test('a run that waits for its connection keeps its room', () => {
 
 test('a run that an earlier leader stored and did not show is taken over at once', () => {
   expect(fullOperator(true).wait).toBeUndefined();
+});
+
+test('a map that waits counts with its members, so that one free place begins one', () => {
+  const workflows = new CountingCopy<Workflow>(() => []);
+  const woken: string[] = [];
+  const deps = { config: { memoryBytes: 2 ** 25 }, reflectors: { workflows } };
+  const admission = new WorkflowAdmission(deps as never, (key) => woken.push(key));
+  const wide = outlineOf({ map: { task: 'a', range: 100_000 } });
+  const waits = Array.from({ length: 8 }, (_, index) => {
+    workflows.put(workflow(`map-${index}`));
+    return admission.waitOf(workflow(`map-${index}`), wide, { has: () => false });
+  });
+  admission.release('a/map-0');
+  expect([waits.filter((wait) => wait === undefined).length, woken]).toEqual([4, ['a/map-4']]);
+});
+
+test('a Workflow that waits needs no new plan until it changes or is admitted', () => {
+  const { workflows, admission } = fullOperator();
+  const next = workflow('next');
+  const changed = (metadata: object) => ({ ...next, metadata: { ...next.metadata, ...metadata } });
+  const known = [next, changed({ generation: 2 }), changed({ uid: 'other' })];
+  expect(known.map((each) => admission.waitingOutlineOf(each))).toEqual([small, undefined, undefined]);
+  workflows.remove(workflow('first'));
+  admission.release('a/first');
+  expect(admission.waitingOutlineOf(next)).toBeUndefined();
 });

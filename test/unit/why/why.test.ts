@@ -167,7 +167,9 @@ describe('why the tasks of a TaskQueue wait', () => {
 
 test('a Workflow that is to run again says so, not how it failed', () => {
   const again = workflow('Failed', 'it failed', { state: 'Failed', retried: 0 }, { retryFailed: 1 });
-  expect(whyWorkflow(again).sentence).toBe('it runs again soon: spec.retryFailed was raised');
+  expect(whyWorkflow(again).sentence).toBe(
+    'spec.retryFailed was raised: it runs again as soon as the operator has room for it',
+  );
 });
 
 test('a Workflow that goes on names what has failed already', () => {

@@ -27,6 +27,13 @@ test('a run that leaves its line frees no room', () => {
   expect([ask('a1 a2 a3'), end('a2'), end('a1')]).toEqual(['a1', '', 'a3']);
 });
 
+test('a run stays in the line that admitted it, and so keeps no other line from beginning', () => {
+  const { runs, ask } = admission(10);
+  ask('a1');
+  runs.hold('a1', { line: 'b', bytes: 10 });
+  expect([ask('a2'), ask('b1')]).toEqual(['', 'b1']);
+});
+
 test('the line that holds least goes next', () => {
   const { ask, end } = admission(30);
   expect([ask('a1 a2 a3 a4'), ask('b1 b2', 5), end('a1')]).toEqual(['a1 a2 a3', 'b1', 'b2']);
