@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { buildDeployment, type DesiredDeployment } from '#operator/desired/deployment.ts';
 import { withReadinessProbe } from '#operator/desired/readiness-probe.ts';
-import type { Deployment } from '#operator/observed/observed-objects.ts';
 
 /** Without the probe, as released operators make it. */
 function built(image: string, replicas: number): DesiredDeployment {
