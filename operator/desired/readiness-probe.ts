@@ -28,7 +28,7 @@ const readinessProbe: Desired<V1Probe> = {
  */
 export function withReadinessProbe(desired: DesiredDeployment, existing: Deployment | undefined): DesiredDeployment {
   const { metadata, spec } = desired;
-  if (existing !== undefined && hasUnprobedPods(existing)) {
+  if (existing !== undefined && hasUnprobedPods(existing, spec.template.spec?.containers[0]?.image)) {
     const digest = digestOf(canonicalJson(spec.template));
     const isUnchanged = (existing.metadata.annotations?.[unprobedAnnotation] ?? digest) === digest;
     if (isUnchanged) return { metadata: { ...metadata, annotations: { [unprobedAnnotation]: digest } }, spec };
@@ -37,7 +37,9 @@ export function withReadinessProbe(desired: DesiredDeployment, existing: Deploym
   return { metadata, spec: { ...spec, template: { ...spec.template, spec: { ...spec.template.spec, containers } } } };
 }
 
-function hasUnprobedPods({ spec }: Deployment): boolean {
-  const containers = spec?.template?.spec?.containers ?? [];
-  return spec?.replicas !== 0 && containers.some((each) => each.name === 'worker' && each.readinessProbe === undefined);
+/** Pods of another image are replaced in any case. So are those of Celery, which have a startup probe. */
+function hasUnprobedPods({ spec }: Deployment, image: string | undefined): boolean {
+  const worker = spec?.template?.spec?.containers?.find(({ name }) => name === 'worker');
+  if (worker === undefined || worker.image !== image || spec?.replicas === 0) return false;
+  return worker.readinessProbe === undefined && worker.startupProbe === undefined;
 }

@@ -9,6 +9,7 @@ export interface Deployment extends KubeObject {
       readonly spec?: {
         readonly containers?: readonly {
           readonly name?: string;
+          readonly image?: string;
           readonly command?: readonly string[];
           readonly args?: readonly string[];
           readonly readinessProbe?: object;

@@ -34,3 +34,9 @@ test('pods without the probe stay while the pool scales, and a new image brings 
 test('a pool that was at zero starts pods with the probe', () => {
   expect(probed(built('a', 1), built('a', 0), built('a', 2))).toEqual([false, true]);
 });
+
+test('pods that are replaced in the first pass get the probe', () => {
+  const celery = built('a', 1);
+  Object.assign(celery.spec.template.spec!.containers[0]!, { startupProbe: {} });
+  expect([probed(built('a', 1), built('b', 1)), probed(celery, built('a', 1))]).toEqual([[true], [true]]);
+});
