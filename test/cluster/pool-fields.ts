@@ -104,7 +104,8 @@ export function testGpuPools(lab: EffectsLab): void {
 
     await lab.apply(poolOf('slice', 'slice', { ...spec, paused: true }));
     await expect.poll(() => lab.podsOf('slice'), patiently).toEqual([]);
-    await expect.poll(async () => (await statusOf()).deviceTime?.busySeconds ?? 0, patiently).toBeGreaterThan(0);
+    const busySeconds: unknown = expect.toSatisfy((seconds: number) => seconds > 0, 'above 0');
+    await expect.poll(async () => (await statusOf()).deviceTime, patiently).toMatchObject({ busySeconds });
     expect((await statusOf()).lastDecision?.inputs.tasksPerSlot).toBeGreaterThan(1);
   });
 }

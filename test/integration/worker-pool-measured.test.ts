@@ -141,6 +141,37 @@ test('a pool with GPUs tells for how long they were busy and idle', async () => 
   expect(deviceTime?.unknownSeconds).toBe(0);
 });
 
+test('the time of short tasks on a GPU counts, also if another operator takes over before it is written', async () => {
+  await namespace.create('TaskQueue', 'brief', {});
+  const spec = { queues: ['brief'], concurrency: 1, accelerator: { count: 1 } };
+  await namespace.create('WorkerPool', 'brief', { ...spec, replicas: 0 });
+  const deviceTime = async () => (await statusOf('brief')).deviceTime;
+  const scaleTo = (replicas: number) =>
+    cluster.api.call(
+      'PATCH',
+      objectPath('WorkerPool', namespace.name, 'brief'),
+      { spec: { replicas } },
+      'application/merge-patch+json',
+    );
+  await expect.poll(deviceTime).toBeDefined();
+  await scaleTo(1);
+  await workInFirstPod('brief', 'brief');
+  await send('brief', 'spin', [200], 30);
+  await expect.poll(() => redis.get(`celery-task-meta-t${sent}`), { timeout: 60_000 }).toContain('SUCCESS');
+  const busySlots = async () => (await statusOf('brief')).slots?.busy;
+  await expect.poll(busySlots, { timeout: 60_000 }).toBe(0);
+
+  await operator.stop();
+  operator = await startTestOperator(cluster.chart);
+  // A report that names this task has the time of all earlier ones, and only the new operator can have read it.
+  const gate = newGate();
+  await send('brief', 'waits', [gate.path], 1);
+  await expect.poll(busySlots, { timeout: 60_000 }).toBe(1);
+  gate.open();
+  await scaleTo(0);
+  await expect.poll(async () => (await deviceTime())?.busySeconds, { timeout: 60_000 }).toBeGreaterThanOrEqual(6);
+});
+
 /** No worker comes online in these pods. So their start is never measured, and they start 54 minutes ahead. */
 describe.concurrent('a pool with startAhead', () => {
   const patiently = { timeout: 60_000 };

@@ -1,12 +1,17 @@
 import type { DeviceTime } from '#core/resources/device-time.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import {
-  addUse,
-  busyDevicesOf,
+  addSeconds,
+  afterSeconds,
   noDeviceSeconds,
+  openDeviceAccount,
+  secondsOf,
+  withReport,
+  type DeviceAccount,
+  type DeviceReport,
   type DeviceSeconds,
-  type DeviceUse,
 } from '#core/scaling/device-time.ts';
+import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { secondsTime } from '../../conditions/condition-list.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
 import { heldSinceMs, holdsNode } from '../../observed/pod-facts.ts';
@@ -16,9 +21,10 @@ const writeEveryMs = 5 * 60_000;
 
 interface Meter {
   readonly sinceMs: number;
-  readonly sum: DeviceSeconds;
-  /** The use since `atMs`. */
-  readonly use: DeviceUse;
+  /** What earlier operators have counted, and the time of pods that have gone. */
+  readonly closed: DeviceSeconds;
+  /** The pods that held devices at `atMs`, by UID. */
+  readonly accounts: ReadonlyMap<string, DeviceAccount>;
   readonly atMs: number;
   /** What the status shows. */
   readonly shown: DeviceTime;
@@ -28,49 +34,50 @@ interface Meter {
 /** What is known of a pool's pods now. */
 interface SeenPods {
   readonly pods: readonly Pod[];
-  /** How many tasks run, by pod UID. Absent while unknown. */
-  readonly running?: ReadonlyMap<string, number>;
+  /** What workers report. Absent while unknown. */
+  readonly leases?: readonly WorkerLease[];
 }
 
 /**
- * Adds up for how long the devices of one pool were busy and idle. Every change of a pod or its tasks is reported, so the
- * use is constant in between. The next operator continues from the status, and counts the time since then as unknown.
+ * Adds up for how long the devices of one pool were busy and idle. The next operator continues from the status. The time
+ * since then is unknown to it, except for the work of pods that began in that time.
  */
 export class DeviceMeter {
   #meter: Meter | undefined;
 
   /** Returns what the status should show. Undefined for pools that never had an accelerator. */
-  look(pool: WorkerPool, seen: SeenPods, nowMs: number): DeviceTime | undefined {
+  look(pool: WorkerPool, { pods, leases }: SeenPods, nowMs: number): DeviceTime | undefined {
     const { accelerator } = pool.spec;
     if (accelerator === undefined) return pool.status?.deviceTime;
-    const holders = seen.pods.filter(holdsNode);
-    const use = useOf(accelerator, holders, seen.running);
+    const holders = pods.filter(holdsNode);
     const known = this.#meter ?? begin(pool, { holders, count: accelerator.count }, nowMs);
-    const sum = addUse(known.sum, known.use, Math.max(0, nowMs - known.atMs) / 1_000);
-    const isOver = use.held === 0 && known.use.held > 0;
-    const isDue = isOver || (use.held > 0 && nowMs - known.shownAtMs >= writeEveryMs);
-    const next = { ...known, sum, use, atMs: nowMs };
-    const shown = isDue ? { shown: showing(next), shownAtMs: nowMs } : {};
-    this.#meter = { ...next, ...shown };
+    const seconds = Math.max(0, nowMs - known.atMs) / 1_000;
+    const earlier = new Map([...known.accounts].map(([uid, account]) => [uid, afterSeconds(account, seconds)]));
+    const reported = leases && new Map(leases.map((lease) => [lease.podUid, lease]));
+    const accounts = new Map(
+      holders.map(uidOf).map((uid) => {
+        const report = reported && reportOf(reported.get(uid));
+        return [uid, withReport(earlier.get(uid) ?? openDeviceAccount(0, false), accelerator, report)];
+      }),
+    );
+    const gone = [...earlier].filter(([uid]) => !accounts.has(uid)).map(([, account]) => account);
+    const next = { ...known, closed: sumOf(known.closed, gone), accounts, atMs: nowMs };
+    const isDue = accounts.size === 0 ? gone.length > 0 : nowMs - known.shownAtMs >= writeEveryMs;
+    this.#meter = isDue ? { ...next, shown: showing(next), shownAtMs: nowMs } : next;
     return this.#meter.shown;
   }
 
   /** When the status needs new numbers although nothing else happens. */
   lookAgainAtMs(): number | undefined {
     const meter = this.#meter;
-    return meter === undefined || meter.use.held === 0 ? undefined : meter.shownAtMs + writeEveryMs;
+    return meter === undefined || meter.accounts.size === 0 ? undefined : meter.shownAtMs + writeEveryMs;
   }
 }
 
-function useOf(
-  accelerator: NonNullable<WorkerPool['spec']['accelerator']>,
-  holders: readonly Pod[],
-  running: SeenPods['running'],
-): DeviceUse {
-  const held = holders.length * accelerator.count;
-  if (running === undefined) return { held };
-  const busyIn = ({ metadata }: Pod): number => busyDevicesOf(accelerator, running.get(metadata.uid ?? '') ?? 0);
-  return { held, busy: holders.reduce((sum, pod) => sum + busyIn(pod), 0) };
+/** A worker of version 0.1.0 tells only how many messages it has. A pod without a worker runs nothing. */
+function reportOf(lease: WorkerLease | undefined): DeviceReport {
+  if (lease === undefined) return { slots: 0, running: 0 };
+  return { slots: lease.slots, running: lease.done?.running ?? lease.busy, workedMs: lease.done?.workedMs };
 }
 
 /** Continues from the status. What pods held since it was written, no operator has seen. */
@@ -79,25 +86,34 @@ function begin(
   { holders, count }: { readonly holders: readonly Pod[]; readonly count: number },
   nowMs: number,
 ): Meter {
-  const now = { atMs: nowMs, use: { held: 0 }, shownAtMs: nowMs };
-  const before = status?.deviceTime;
-  if (before === undefined) {
-    const fresh = { ...now, sinceMs: nowMs, sum: noDeviceSeconds };
-    return { ...fresh, shown: showing(fresh) };
-  }
-  const untilMs = Date.parse(before.until);
-  const missedMs = holders.reduce((sum, pod) => sum + Math.max(0, nowMs - Math.max(untilMs, heldSinceMs(pod))), 0);
-  const unknown = before.unknownSeconds + (missedMs * count) / 1_000;
-  const sum = { busy: before.busySeconds, idle: before.idleSeconds, unknown };
-  return { ...now, sum, sinceMs: Date.parse(before.since), shown: before, shownAtMs: untilMs };
+  const shown = status?.deviceTime ?? showing({ closed: noDeviceSeconds, sinceMs: nowMs, atMs: nowMs });
+  const untilMs = status?.deviceTime === undefined ? nowMs : Date.parse(shown.until);
+  const accountOf = (pod: Pod): DeviceAccount => {
+    const missedMs = Math.max(0, nowMs - Math.max(untilMs, heldSinceMs(pod)));
+    return openDeviceAccount((missedMs * count) / 1_000, heldSinceMs(pod) < Date.parse(shown.until));
+  };
+  return {
+    ...{ sinceMs: Date.parse(shown.since), atMs: nowMs, shown, shownAtMs: untilMs },
+    closed: { busy: shown.busySeconds, idle: shown.idleSeconds, unknown: shown.unknownSeconds },
+    accounts: new Map(holders.map((pod) => [uidOf(pod), accountOf(pod)])),
+  };
 }
 
-function showing({ sum, sinceMs, atMs }: Pick<Meter, 'sum' | 'sinceMs' | 'atMs'>): DeviceTime {
+function uidOf({ metadata }: Pod): string {
+  return metadata.uid ?? '';
+}
+
+function sumOf(closed: DeviceSeconds, accounts: Iterable<DeviceAccount>): DeviceSeconds {
+  return [...accounts].map(secondsOf).reduce(addSeconds, closed);
+}
+
+function showing(meter: Pick<Meter, 'closed' | 'sinceMs' | 'atMs'> & Partial<Pick<Meter, 'accounts'>>): DeviceTime {
+  const sum = sumOf(meter.closed, meter.accounts?.values() ?? []);
   return {
     busySeconds: Math.round(sum.busy),
     idleSeconds: Math.round(sum.idle),
     unknownSeconds: Math.round(sum.unknown),
-    since: secondsTime(sinceMs),
-    until: secondsTime(atMs),
+    since: secondsTime(meter.sinceMs),
+    until: secondsTime(meter.atMs),
   };
 }

@@ -44,8 +44,8 @@ export interface PoolObservation {
   readonly workers?: readonly WorkerPod[];
   /** The capacity of its workers. Absent while unknown. */
   readonly slots?: { readonly busy: number; readonly free: number };
-  /** How many tasks run, by pod UID. Absent while unknown. */
-  readonly running?: ReadonlyMap<string, number>;
+  /** What the workers of its connection report. Absent while unknown. */
+  readonly leases?: readonly WorkerLease[];
   /** Capacity of its pods that no task may use at present. Absent when there is none. */
   readonly closedSlots?: number;
   /** When one of its pods last had a task. Absent if this operator has seen none. */
@@ -121,7 +121,7 @@ function observeWork(
     slots,
     closedSlots: closedSlotsOf(pods, reading),
     workers: workerPodsOf(pods, reading),
-    running: runningIn(reading),
+    leases: reading.leases,
     lastTaskAtMs: deps.lastTasks.atMsOf(keyOf(pool)),
     outlook: outlookOf({ pool, queues }, rivals, sources),
   };
@@ -151,11 +151,6 @@ function outlookOf(own: ServingPool, rivals: readonly ServingPool[], sources: De
     takenEver: own.queues.queueNames.reduce((sum, queue) => sum + (takenEver?.get(queue) ?? 0), 0),
     areRunsKnown: scheduled !== undefined,
   };
-}
-
-/** The number of running tasks, by pod UID. A worker of version 0.1.0 tells only how many messages it has. */
-function runningIn({ leases }: DepthReading): ReadonlyMap<string, number> {
-  return new Map(leases.map(({ podUid, busy, done }) => [podUid, done?.running ?? busy]));
 }
 
 /** A task that the other pools do not know needs a worker of this pool, and so does a question about its routes. */

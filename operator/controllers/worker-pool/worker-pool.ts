@@ -83,7 +83,7 @@ export class WorkerPoolController implements Controller {
       reportResize(pool, pass, this.#deps.telemetry);
       return { requeueAfterMs: lookAfterMs(pass) };
     }
-    const seen = { pods: this.#deps.reflectors.pods.group(key), ...defined({ running: pass.seen.running }) };
+    const seen = { pods: this.#deps.reflectors.pods.group(key), ...defined({ leases: pass.seen.leases }) };
     const deviceTime = state.devices.look(pool, seen, nowMs);
     const noteAtMs = await state.notes.note(pool, pass.seen.workers, nowMs);
     const later = await state.writer.write(pool, buildPoolStatus(pool, pass, { decisions, deviceTime, nowMs }));

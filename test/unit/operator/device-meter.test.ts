@@ -32,19 +32,19 @@ describe('the time of devices', () => {
   test('is busy while a task runs and idle while none does, for each device', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 2 })];
     const pods = [aPod('a', 0), aPod('b', 0)];
-    meter.look(pool, { pods: [], running: new Map() }, at(0));
-    meter.look(pool, { pods, running: new Map() }, at(10));
-    meter.look(pool, { pods, running: new Map([['a', 1]]) }, at(20));
-    meter.look(pool, { pods, running: new Map() }, at(50));
-    const shown = meter.look(pool, { pods: [aPod('a', 0, 'Succeeded')], running: new Map() }, at(60));
+    meter.look(pool, { pods: [], leases: [] }, at(0));
+    meter.look(pool, { pods, leases: [] }, at(10));
+    meter.look(pool, { pods, leases: [{ podUid: 'a', slots: 4, busy: 1 }] }, at(20));
+    meter.look(pool, { pods, leases: [] }, at(50));
+    const shown = meter.look(pool, { pods: [aPod('a', 0, 'Succeeded')], leases: [] }, at(60));
     expect(seconds(shown)).toEqual([2 * 30, 4 * 10 + 2 * 30 + 4 * 10, 0]);
     expect(shown).toMatchObject({ since: '2026-01-01T00:00:00Z', until: '2026-01-01T00:01:00Z' });
   });
 
   test('counts the devices of the tasks that run, where each task has its own', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 4, perTask: 1 })];
-    meter.look(pool, { pods: [aPod('a', 0)], running: new Map([['a', 3]]) }, at(0));
-    expect(seconds(meter.look(pool, { pods: [], running: new Map() }, at(10)))).toEqual([30, 10, 0]);
+    meter.look(pool, { pods: [aPod('a', 0)], leases: [{ podUid: 'a', slots: 4, busy: 3 }] }, at(0));
+    expect(seconds(meter.look(pool, { pods: [], leases: [] }, at(10)))).toEqual([30, 10, 0]);
   });
 
   test('is unknown while the broker does not answer', () => {
@@ -55,7 +55,7 @@ describe('the time of devices', () => {
 
   test('is written every five minutes, and when the last pod has gone', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
-    const seen = { pods: [aPod('a', 0)], running: new Map() };
+    const seen = { pods: [aPod('a', 0)], leases: [] };
     const first = meter.look(pool, seen, at(0));
     expect(meter.lookAgainAtMs()).toBe(at(300));
     expect(meter.look(pool, seen, at(299))).toBe(first);
@@ -71,8 +71,69 @@ describe('the time of devices', () => {
     };
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 }, before)];
     // One pod was there all the time, the other one came a minute ago.
-    const seen = { pods: [aPod('a', 0), aPod('b', 540)], running: new Map([['a', 1]]) };
+    const seen = { pods: [aPod('a', 0), aPod('b', 540)], leases: [{ podUid: 'a', slots: 4, busy: 1 }] };
     expect(seconds(meter.look(pool, seen, at(600)))).toEqual([100, 50, 5 + 300 + 60]);
     expect(meter.look(poolWith(undefined, before), seen, at(700))).toBe(before);
+  });
+});
+
+describe("with the worker's own sum, the time of devices", () => {
+  const pods = [aPod('a', 0)];
+  const told = (worked: number, running = 0, slots = 1) => {
+    return {
+      pods,
+      leases: [{ podUid: 'a', slots, busy: running, done: { ended: 0, running, workedMs: worked * 1_000 } }],
+    };
+  };
+  const before = {
+    ...{ busySeconds: 0, idleSeconds: 0, unknownSeconds: 0 },
+    ...{ since: '2026-01-01T00:00:00Z', until: '2026-01-01T00:00:00Z' },
+  };
+
+  test.each([
+    { what: 'has the tasks that no look has found', running: 0, slots: 1, count: 2, busy: 2 * 6 },
+    { what: 'has no more than the tasks took', running: 1, slots: 1, count: 2, busy: 2 * 6 },
+    { what: 'has the devices of each task', running: 0, slots: 2, count: 2, perTask: 1, busy: 6 },
+    { what: 'has the least that tasks which share a device have used it', running: 0, slots: 3, count: 1, busy: 2 },
+  ])('$what', ({ running, slots, busy, ...accelerator }) => {
+    const [meter, pool] = [new DeviceMeter(), poolWith(accelerator)];
+    meter.look(pool, told(0, running, slots), at(0));
+    meter.look(pool, told(6, 0, slots), at(10));
+    expect(seconds(meter.look(pool, { pods: [] }, at(10)))).toEqual([busy, 10 * accelerator.count - busy, 0]);
+  });
+
+  test('is what the looks have found, where tasks may have run side by side or not', () => {
+    const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
+    meter.look(pool, told(0, 2, 3), at(0));
+    meter.look(pool, told(8, 0, 3), at(4));
+    expect(seconds(meter.look(pool, { pods: [] }, at(10)))).toEqual([4, 6, 0]);
+  });
+
+  test('has the end of a task whose worker has gone without another sum', () => {
+    const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
+    meter.look(pool, told(0, 1), at(0));
+    meter.look(pool, { pods, leases: [] }, at(200));
+    expect(seconds(meter.look(pool, { pods: [] }, at(201)))).toEqual([200, 1, 0]);
+  });
+
+  test('has the work of a worker before and after it starts again', () => {
+    const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
+    for (const [second, worked] of [0, 5, 0, 3].entries()) meter.look(pool, told(worked), at(second * 10));
+    expect(seconds(meter.look(pool, { pods: [] }, at(30)))).toEqual([8, 22, 0]);
+  });
+
+  test('has the work of a pod that the last operator has not written down', () => {
+    const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 }, before)];
+    meter.look(pool, { pods }, at(20));
+    meter.look(pool, told(6), at(21));
+    expect(seconds(meter.look(pool, { pods: [] }, at(30)))).toEqual([6, 9, 15]);
+  });
+
+  test('has no work twice that the last operator has written down', () => {
+    const written = { ...before, busySeconds: 100, idleSeconds: 200, until: '2026-01-01T00:05:00Z' };
+    const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 }, written)];
+    meter.look(pool, told(110), at(320));
+    meter.look(pool, told(114), at(330));
+    expect(seconds(meter.look(pool, { pods: [] }, at(330)))).toEqual([104, 206, 20]);
   });
 });
