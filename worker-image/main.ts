@@ -8,6 +8,7 @@ import { openTraces } from '#io/telemetry/open-traces.ts';
 import type { OtlpTraces } from '#io/telemetry/otlp-traces.ts';
 import { ConfigError, parseConfig, type Config } from './config.ts';
 import { openConnections, type Connections } from './connections.ts';
+import { exitPastThreads } from './exit-past-threads.ts';
 import { factsOf } from './facts-of-config.ts';
 import { openHealth } from './health.ts';
 import { LeaseKeeper } from './lease/lease-keeper.ts';
@@ -15,7 +16,7 @@ import { InlineRunner } from './runtime/inline-runner.ts';
 import { TaskTally } from './runtime/task-tally.ts';
 import { ThreadRunner } from './runtime/thread-runner.ts';
 import { tellLeft } from './runtime/log-failure.ts';
-import { TasksUnusable } from './runtime/thread-slot.ts';
+import { TasksUnusable } from './runtime/thread-loading.ts';
 import { TaskWorker } from './runtime/worker.ts';
 import type { WorkerPorts } from './runtime/worker-ports.ts';
 import { loadTasks } from './tasks/load-tasks.ts';
@@ -29,8 +30,8 @@ const HAND_BACK_MS = 15_000;
 
 /**
  * Runs until SIGTERM or SIGINT, then drains. Before the worker is connected it has no messages, so it ends at once. An
- * uncaught error in the worker's own code makes it drain too, so that running tasks can finish. Resolves to the exit
- * code.
+ * uncaught error in the worker's own code makes it drain too, so that running tasks can finish, and so do too many threads
+ * that cannot be ended. Resolves to the exit code.
  */
 async function run(config: Config, log: Logger): Promise<number> {
   const { queues, concurrency, podUid } = config;
@@ -39,7 +40,8 @@ async function run(config: Config, log: Logger): Promise<number> {
   void stopSignal.then((signal) => isConnected || leave(log, signal));
   const ownError = firstOwnError(log, () => isConnected);
   const health = openHealth(config.healthPort, () => isOnline);
-  const runners = await openRunners(config, log);
+  const clogged = Promise.withResolvers<'ThreadsDoNotEnd'>();
+  const runners = await openRunners(config, log, () => clogged.resolve('ThreadsDoNotEnd'));
   log.info({ version, tasks: [...runners.tasks.keys()], queues, concurrency }, 'the tasks are loaded');
 
   const connections = await openConnections(config, log);
@@ -50,7 +52,7 @@ async function run(config: Config, log: Logger): Promise<number> {
   isOnline = true;
   worker.start();
 
-  const reason = await Promise.race([stopSignal, ownError]);
+  const reason = await Promise.race([stopSignal, ownError, clogged.promise]);
   // The kubelet kills a process that does not end, but only if it asked it to.
   setTimeout(() => process.exit(1), config.drainMs + HAND_BACK_MS).unref();
   log.info({ signal: reason, running: worker.busy, drainMs: config.drainMs }, 'the worker drains');
@@ -67,7 +69,7 @@ async function run(config: Config, log: Logger): Promise<number> {
   await Promise.all([connections.close(), tracing?.close()]);
   health?.close();
   log.info({ isClean }, 'the worker has ended');
-  return reason === 'OwnError' ? 1 : 0;
+  return reason === 'SIGTERM' || reason === 'SIGINT' ? 0 : 1;
 }
 
 interface Parts {
@@ -116,9 +118,19 @@ function aboutOf({ podName, pool }: Config): Readonly<Record<string, string>> {
 type Runners = Pick<WorkerPorts, 'threads' | 'inline' | 'tasks'>;
 
 /** Loads the tasks, and begins the first thread for them. */
-async function openRunners({ tasksPath, threadLimits: limits }: Config, log: Logger): Promise<Runners> {
+async function openRunners(config: Config, log: Logger, onClogged: () => void): Promise<Runners> {
+  const { tasksPath, threadLimits: limits, concurrency } = config;
   const onLeft = (error: LeftError): void => tellLeft(log, error);
-  const threads = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onLeft, limits });
+  const threads = await ThreadRunner.open({
+    url: taskThreadUrl,
+    tasksPath,
+    onLeft,
+    limits,
+    log,
+    concurrency,
+    onClogged,
+  });
+  exitPastThreads(() => threads.mayHoldProcess);
   const hasInline = threads.tasks.some(({ inline }) => inline);
   const inline = new InlineRunner(
     hasInline ? await loadTasks(tasksPath, onLeft) : new Map(),

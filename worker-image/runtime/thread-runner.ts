@@ -1,12 +1,22 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { TaskCall } from '../tasks/call.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
+import { BlockedThreads } from './blocked-threads.ts';
 import { CallLines } from './call-lines.ts';
 import type { CallRunner, CallSupport } from './call-runner.ts';
+import { EndingThreads } from './ending-threads.ts';
 import { ThreadSlot, type LineEvents, type ThreadCall, type ThreadOptions } from './thread-slot.ts';
 
 const noThread = 'no thread could be begun';
 const ending = 'the worker ends';
+/** The modules have loaded before, so a failure may pass. These are the pauses before the further attempts. */
+const LOAD_AGAIN_MS = [500, 2_000];
+
+/** How many threads may be blocked, and how many may fail to end. */
+function mostUnusable({ concurrency = 1 }: ThreadOptions): number {
+  return Math.max(4, concurrency);
+}
 
 /**
  * Runs each call in a thread that runs nothing else at the same time. Threads start when they are needed, are reused,
@@ -18,6 +28,9 @@ export class ThreadRunner implements CallRunner {
   readonly #options: ThreadOptions;
   readonly #idle: ThreadSlot[];
   readonly #busy = new Set<ThreadSlot>();
+  /** They count as busy, too. */
+  readonly #blocked: BlockedThreads;
+  readonly #ending: EndingThreads;
   /** Threads that replace others. They load their tasks now, so that the next call need not wait for that. */
   readonly #opening: Promise<ThreadSlot>[] = [];
   readonly #lines = new CallLines();
@@ -31,22 +44,39 @@ export class ThreadRunner implements CallRunner {
       this.#lines.heldUp(behind);
       for (const each of calls) void this.#runLine([each]);
     },
+    refused: (calls, slot) => {
+      if (!slot.isDead) this.#blocked.add(slot);
+      void this.#runLine(calls);
+    },
     done: (slot) => {
       this.#busy.delete(slot);
+      this.#blocked.release(slot);
       if (!slot.isDead && this.#isSpent(slot)) this.#replace(slot);
       else if (!slot.isDead) this.#idle.push(slot);
     },
   };
 
-  private constructor(options: ThreadOptions, first: ThreadSlot) {
+  private constructor(options: ThreadOptions, first: ThreadSlot, endingThreads: EndingThreads) {
     this.#options = options;
+    this.#blocked = new BlockedThreads({ log: options.log, most: mostUnusable(options) });
+    this.#ending = endingThreads;
     this.tasks = first.tasks;
     this.#idle = [first];
   }
 
   /** Starts the first thread, which reports the available tasks. Throws `TasksUnusable`. */
   static async open(options: ThreadOptions): Promise<ThreadRunner> {
-    return new ThreadRunner(options, await ThreadSlot.open(options));
+    const endingThreads = new EndingThreads({
+      log: options.log,
+      most: mostUnusable(options),
+      onClogged: options.onClogged,
+    });
+    return new ThreadRunner(options, await ThreadSlot.open(options, endingThreads), endingThreads);
+  }
+
+  /** Whether a thread may be in a call into native code, for which the end of the process would wait. */
+  get mayHoldProcess(): boolean {
+    return this.#busy.size > 0 || !this.#ending.isEmpty;
   }
 
   run(call: TaskCall, support: CallSupport): Promise<Outcome> {
@@ -73,7 +103,7 @@ export class ThreadRunner implements CallRunner {
   async #runLine(line: readonly ThreadCall[]): Promise<void> {
     let lost: Outcome = { kind: 'Lost', message: `Worker exited prematurely: ${ending}`, told: ending };
     try {
-      const slot = this.#isClosed ? undefined : (this.#takeIdle() ?? (await this.#open()));
+      const slot = this.#isClosed ? undefined : (this.#takeIdle() ?? (await this.#open(LOAD_AGAIN_MS)));
       if (slot !== undefined) {
         this.#busy.add(slot);
         slot.run(withoutRevoked(line), this.#events);
@@ -93,7 +123,7 @@ export class ThreadRunner implements CallRunner {
 
   #replace(slot: ThreadSlot): void {
     void slot.kill('it is replaced by a new one');
-    const next = ThreadSlot.open(this.#options);
+    const next = ThreadSlot.open(this.#options, this.#ending);
     next.catch(() => undefined);
     this.#opening.push(next);
   }
@@ -105,10 +135,28 @@ export class ThreadRunner implements CallRunner {
     return slot;
   }
 
-  async #open(): Promise<ThreadSlot> {
+  /** A thread for a line that found none idle. Undefined if the runner was closed while the line waited. */
+  async #open(pausesMs: readonly number[]): Promise<ThreadSlot | undefined> {
+    if (this.#blocked.isFull) return this.#openAfter(this.#blocked.untilReleased(), pausesMs);
+    try {
+      return await this.#openNew();
+    } catch (error) {
+      const [pauseMs, ...laterMs] = pausesMs;
+      if (pauseMs === undefined) throw error;
+      this.#options.log?.warn({}, 'a further thread could not load the task modules; trying again');
+      return this.#openAfter(sleep(pauseMs), laterMs);
+    }
+  }
+
+  async #openAfter(wait: Promise<unknown>, pausesMs: readonly number[]): Promise<ThreadSlot | undefined> {
+    await wait;
+    return this.#isClosed ? undefined : (this.#takeIdle() ?? this.#open(pausesMs));
+  }
+
+  async #openNew(): Promise<ThreadSlot> {
     // If a replacement could not be opened, this call tells why.
     const slot = await this.#opening.shift()?.catch(() => undefined);
-    return slot === undefined || slot.isDead ? ThreadSlot.open(this.#options) : slot;
+    return slot === undefined || slot.isDead ? ThreadSlot.open(this.#options, this.#ending) : slot;
   }
 }
 

@@ -6,15 +6,18 @@ import { LineGate } from '../tasks/line-gate.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { FromTaskThread, TaskThreadData, ToTaskThread } from '../tasks/thread-message.ts';
 import type { CallSupport } from './call-runner.ts';
+import type { EndingThreads } from './ending-threads.ts';
+import { describe, firstWord, typeOf } from './thread-loading.ts';
+import type { WorkerLog } from './worker-ports.ts';
 
-const LOADED_WITHIN_MS = 60_000;
 /** After this time the calls that still wait in a line go to other threads. */
 const PATIENCE_MS = 10;
-
-/** The task modules could not be loaded. */
-export class TasksUnusable extends Error {
-  override readonly name = 'TasksUnusable';
-}
+/**
+ * A thread has a second to claim its line. The second is counted in steps, so that a pause of the whole process, which
+ * the thread cannot help, costs it only one of them.
+ */
+const CLAIM_STEP_MS = 200;
+const CLAIM_STEPS = 5;
 
 export interface ThreadOptions {
   /** The thread's program. */
@@ -24,6 +27,12 @@ export interface ThreadOptions {
   readonly onLeft: (error: LeftError) => void;
   /** Default: none. */
   readonly limits?: ThreadLimits;
+  /** Hears of threads that cannot be used. Default: nobody. */
+  readonly log?: Pick<WorkerLog, 'warn'>;
+  /** How many calls may run at once. Default: 1. */
+  readonly concurrency?: number;
+  /** Called when so many threads cannot be ended that only a new process helps. */
+  readonly onClogged?: () => void;
 }
 
 /** After so much a thread is replaced, but never in the middle of a call. */
@@ -44,6 +53,8 @@ export interface LineEvents {
   took(task: string, ms: number): void;
   /** These calls have not begun, and will not run in this thread. They waited behind a call of the task `behind`. */
   returned(calls: readonly ThreadCall[], behind: string): void;
+  /** The thread has begun none of its line: it is dead, or other code blocks it. `done` follows when that is over. */
+  refused(calls: readonly ThreadCall[], slot: ThreadSlot): void;
   /** No call is left. The thread may be dead. */
   done(slot: ThreadSlot): void;
 }
@@ -55,7 +66,8 @@ export class ThreadSlot {
   readonly tasks: readonly TaskInfo[];
   readonly #worker: Worker;
   readonly #gate: LineGate;
-  /** The calls that have not ended. The first one has begun, and has the number `#n`. */
+  readonly #ending: EndingThreads;
+  /** The calls that have not ended. The first one has the number `#n`. */
   #line: ThreadCall[] = [];
   #events: LineEvents | undefined;
   #patience: NodeJS.Timeout | undefined;
@@ -63,11 +75,13 @@ export class ThreadSlot {
   /** How many calls it was given. */
   #calls = 0;
   #kibibytes = 0;
+  #lastTask: string | undefined;
   /** The outcome of the call with which the thread has died. */
   #death: Outcome | undefined;
 
-  private constructor(worker: Worker, gate: LineGate, tasks: readonly TaskInfo[]) {
+  private constructor(worker: Worker, gate: LineGate, tasks: readonly TaskInfo[], ending: EndingThreads) {
     this.#worker = worker;
+    this.#ending = ending;
     this.#gate = gate;
     this.tasks = tasks;
     worker.on('message', (message: FromTaskThread) => this.#hear(message));
@@ -85,14 +99,24 @@ export class ThreadSlot {
   }
 
   /** Throws `TasksUnusable` when the modules cannot be loaded. */
-  static async open({ url, tasksPath, onLeft, limits }: ThreadOptions): Promise<ThreadSlot> {
+  static async open({ url, tasksPath, onLeft, limits }: ThreadOptions, ending: EndingThreads): Promise<ThreadSlot> {
     const gate = new LineGate();
     const data: TaskThreadData = { tasksPath, tellsMemory: Number.isFinite(limits?.kibibytes), gate: gate.memory };
     const worker = new Worker(url, { workerData: data, name: 'arpeggio-task' });
     worker.on('message', (message: FromTaskThread) => {
       if (message.kind === 'Left') onLeft(message.error);
     });
-    return new ThreadSlot(worker, gate, await firstWord(worker));
+    try {
+      return new ThreadSlot(worker, gate, await firstWord(worker), ending);
+    } catch (error) {
+      void ending.end(worker, undefined);
+      throw error;
+    }
+  }
+
+  /** The task of the call that began last. */
+  get lastTask(): string | undefined {
+    return this.#lastTask;
   }
 
   get isDead(): boolean {
@@ -108,19 +132,36 @@ export class ThreadSlot {
   run(line: readonly ThreadCall[], events: LineEvents): void {
     this.#line = [...line];
     this.#events = events;
+    if (line.length === 0) {
+      this.#goOn();
+      return;
+    }
+    // What blocks or ends a new thread comes from the modules, and would do the same to the next. So it keeps its call.
+    const isNew = this.#calls === 0;
     this.#n = this.#calls + 1;
     this.#calls += line.length;
-    this.#gate.open(this.#n + 1);
+    this.#gate.open(isNew ? this.#n + 1 : this.#n);
     this.#tell({ kind: 'Line', n: this.#n, calls: line.map(({ call }) => call) });
-    if (line.length > 1) this.#patience = setTimeout(() => this.#takeBack(), PATIENCE_MS);
-    this.#goOn();
+    if (isNew) this.#beginLine();
+    else this.#awaitClaim(CLAIM_STEPS);
   }
 
   /** Ends the thread, whatever it does. Its call is lost. */
   async kill(why: string): Promise<void> {
     this.#die(why);
     this.#loseCalls();
-    await this.#worker.terminate();
+    await this.#ending.end(this.#worker, this.#lastTask);
+  }
+
+  #awaitClaim(steps: number): void {
+    if (steps === 0) this.#takeBack();
+    else this.#patience = setTimeout(() => this.#awaitClaim(steps - 1), CLAIM_STEP_MS);
+  }
+
+  #beginLine(): void {
+    clearTimeout(this.#patience);
+    if (this.#line.length > 1) this.#patience = setTimeout(() => this.#takeBack(), PATIENCE_MS);
+    this.#goOn();
   }
 
   /** Call this when the first call of the line has begun, or when there is none left. */
@@ -128,10 +169,13 @@ export class ThreadSlot {
     const [first] = this.#line;
     if (first === undefined) {
       clearTimeout(this.#patience);
-      this.#events?.done(this);
+      const events = this.#events;
+      this.#events = undefined;
+      events?.done(this);
       return;
     }
     const n = this.#n;
+    this.#lastTask = first.call.request.task;
     first.support.begin();
     first.support.onStop((reason) => {
       if (this.#line[0] === first) this.#tell({ kind: 'Abort', n, reason });
@@ -147,7 +191,10 @@ export class ThreadSlot {
   /** Returns the calls that the thread has not begun. */
   #takeBack(): void {
     const left = this.#line.splice(this.#gate.close() - this.#n);
-    if (left.length > 0) this.#events?.returned(left, this.#line.at(-1)?.call.request.task ?? '');
+    if (left.length === 0) return;
+    const before = this.#line.at(-1);
+    if (before === undefined) this.#events?.refused(left, this);
+    else this.#events?.returned(left, before.call.request.task);
   }
 
   #tell(message: ToTaskThread): void {
@@ -155,11 +202,13 @@ export class ThreadSlot {
   }
 
   #hear(message: FromTaskThread): void {
+    if (message.kind === 'Free') this.#goOn();
     if (!('n' in message)) return;
     const { n } = message;
     const [first] = this.#line;
     // Code that still runs after its call has ended may send messages. They are ignored.
     if (first === undefined || n !== this.#n) return;
+    if (message.kind === 'Began') this.#beginLine();
     if (message.kind === 'Ended') this.#end(first, message);
     if (message.kind === 'Log') first.support.log(message.level, message.message, message.fields);
     if (message.kind === 'State') {
@@ -178,7 +227,7 @@ export class ThreadSlot {
     this.#n += 1;
     end(outcome);
     this.#goOn();
-    if (goesOn) void this.#worker.terminate();
+    if (goesOn) void this.#ending.end(this.#worker, this.#lastTask);
   }
 
   /** `told` is the reason as the log may show it, without the user's data. Only the first reason counts. */
@@ -188,42 +237,8 @@ export class ThreadSlot {
   }
 
   #loseCalls(): void {
-    if (this.#death === undefined || this.#line.length === 0) return;
+    if (this.#death === undefined) return;
     for (const { end } of this.#line.splice(0)) end(this.#death);
     this.#goOn();
   }
-}
-
-/** Waits until the thread has loaded its task modules, and returns the tasks. Throws `TasksUnusable`. */
-async function firstWord(worker: Worker): Promise<readonly TaskInfo[]> {
-  const { promise, resolve, reject } = Promise.withResolvers<readonly TaskInfo[]>();
-  const hear = (message: FromTaskThread): void => {
-    if (message.kind === 'Left') return;
-    if (message.kind === 'Ready') resolve(message.tasks);
-    else reject(new TasksUnusable(message.kind === 'Unusable' ? message.message : 'the thread spoke out of turn'));
-  };
-  const fail = (error: unknown): void => reject(new TasksUnusable(describe(error)));
-  const end = (code: number): void => {
-    reject(new TasksUnusable(`a task module ended its thread with code ${code} while it was loaded`));
-  };
-  const late = new TasksUnusable(`the task modules did not load within ${LOADED_WITHIN_MS} ms`);
-  const timer = setTimeout(() => reject(late), LOADED_WITHIN_MS);
-  worker.on('message', hear).on('error', fail).on('exit', end);
-  try {
-    return await promise;
-  } catch (error) {
-    void worker.terminate();
-    throw error;
-  } finally {
-    clearTimeout(timer);
-    worker.off('message', hear).off('error', fail).off('exit', end);
-  }
-}
-
-function typeOf(error: unknown): string {
-  return error instanceof Error ? error.name : typeof error;
-}
-
-function describe(error: unknown): string {
-  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 }

@@ -2,7 +2,7 @@
  * Decides who gets the calls that wait in the line of a thread: the thread, which claims them one by one, or the main
  * thread, which may take back all that are left. Both use the same memory, so a blocked thread need not answer.
  *
- * The memory holds the number of the next call that the thread may claim. The first call of a line needs no claim.
+ * The memory holds the number of the next call that the thread may claim. Its very first call needs no claim.
  */
 export class LineGate {
   readonly memory: SharedArrayBuffer;

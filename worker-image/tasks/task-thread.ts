@@ -46,8 +46,16 @@ async function runLine(registry: Registry, first: number, calls: readonly TaskCa
   }
 }
 
+/** Code that an earlier call left running may have kept the thread so long that the line has gone to another one. */
+function takeLine(registry: Registry, n: number, calls: readonly TaskCall[]): void {
+  const isFirst = n === 1;
+  const isOurs = isFirst || gate.claim(n);
+  if (!isFirst) tell(isOurs ? { kind: 'Began', n } : { kind: 'Free' });
+  if (isOurs) void runLine(registry, n, calls);
+}
+
 function serve(registry: Registry, message: ToTaskThread): void {
-  if (message.kind === 'Line') void runLine(registry, message.n, message.calls);
+  if (message.kind === 'Line') takeLine(registry, message.n, message.calls);
   else if (current?.n !== message.n) return;
   else if (message.kind === 'Abort') current.link.abort(message.reason);
   else current.link.stored(message.state);

@@ -26,6 +26,10 @@ export type ToTaskThread =
 export type FromTaskThread =
   | { readonly kind: 'Ready'; readonly tasks: readonly TaskInfo[] }
   | { readonly kind: 'Unusable'; readonly message: string }
+  /** It has claimed the first call of a line. */
+  | { readonly kind: 'Began'; readonly n: number }
+  /** It has found that the whole line was taken back. */
+  | { readonly kind: 'Free' }
   | {
       readonly kind: 'Ended';
       readonly n: number;

@@ -1,0 +1,49 @@
+import type { ThreadSlot } from './thread-slot.ts';
+import type { WorkerLog } from './worker-ports.ts';
+
+const FREE_WITHIN_MS = 60_000;
+
+/**
+ * Threads that have no call, but are blocked by code that an earlier call left running. That code may do something
+ * useful, such as a delayed flush, so it gets a minute before its thread is ended.
+ */
+export class BlockedThreads {
+  readonly #log: Pick<WorkerLog, 'warn'> | undefined;
+  readonly #most: number;
+  readonly #timers = new Map<ThreadSlot, NodeJS.Timeout>();
+  #waiting: PromiseWithResolvers<undefined> | undefined;
+
+  constructor({ log, most }: { readonly log: Pick<WorkerLog, 'warn'> | undefined; readonly most: number }) {
+    this.#log = log;
+    this.#most = most;
+  }
+
+  /** Whether no further thread should be begun. Otherwise each task that blocks its thread would add another. */
+  get isFull(): boolean {
+    return this.#timers.size >= this.#most;
+  }
+
+  /** Resolves at the next `release`. */
+  untilReleased(): Promise<undefined> {
+    this.#waiting ??= Promise.withResolvers();
+    return this.#waiting.promise;
+  }
+
+  add(slot: ThreadSlot): void {
+    const { lastTask } = slot;
+    this.#log?.warn({ lastTask }, 'code that a task left running blocks its thread; the next call gets another one');
+    const end = (): void => {
+      this.#log?.warn({ lastTask }, 'code that a task left running has blocked its thread for a minute, and is ended');
+      void slot.kill('it was blocked');
+    };
+    this.#timers.set(slot, setTimeout(end, FREE_WITHIN_MS));
+  }
+
+  /** Call this when any thread has become free or has died, whether it was blocked or not. */
+  release(slot: ThreadSlot): void {
+    clearTimeout(this.#timers.get(slot));
+    this.#timers.delete(slot);
+    this.#waiting?.resolve(undefined);
+    this.#waiting = undefined;
+  }
+}

@@ -1,0 +1,41 @@
+import type { Worker } from 'node:worker_threads';
+import type { TaskInfo } from '../tasks/task-options.ts';
+import type { FromTaskThread } from '../tasks/thread-message.ts';
+
+const LOADED_WITHIN_MS = 60_000;
+
+/** The task modules could not be loaded. */
+export class TasksUnusable extends Error {
+  override readonly name = 'TasksUnusable';
+}
+
+/** Waits until the thread has loaded its task modules, and returns the tasks. Throws `TasksUnusable`. */
+export async function firstWord(worker: Worker): Promise<readonly TaskInfo[]> {
+  const { promise, resolve, reject } = Promise.withResolvers<readonly TaskInfo[]>();
+  const hear = (message: FromTaskThread): void => {
+    if (message.kind === 'Left') return;
+    if (message.kind === 'Ready') resolve(message.tasks);
+    else reject(new TasksUnusable(message.kind === 'Unusable' ? message.message : 'the thread spoke out of turn'));
+  };
+  const fail = (error: unknown): void => reject(new TasksUnusable(describe(error)));
+  const end = (code: number): void => {
+    reject(new TasksUnusable(`a task module ended its thread with code ${code} while it was loaded`));
+  };
+  const late = new TasksUnusable(`the task modules did not load within ${LOADED_WITHIN_MS} ms`);
+  const timer = setTimeout(() => reject(late), LOADED_WITHIN_MS);
+  worker.on('message', hear).on('error', fail).on('exit', end);
+  try {
+    return await promise;
+  } finally {
+    clearTimeout(timer);
+    worker.off('message', hear).off('error', fail).off('exit', end);
+  }
+}
+
+export function typeOf(error: unknown): string {
+  return error instanceof Error ? error.name : typeof error;
+}
+
+export function describe(error: unknown): string {
+  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+}
