@@ -108,7 +108,8 @@ export class Listening {
       await doubtLost([...drivers.values()], this.#ports.store);
     } catch (error) {
       const message = errorText(error);
-      this.#ports.log.warn({ error: message }, 'could not read the clock and the revisions of the store');
+      if (!this.#isClosed)
+        this.#ports.log.warn({ error: message }, 'could not read the clock and the revisions of the store');
     }
     await this.#sweep.run({ everything });
     for (const driver of drivers.values()) if (driver.run.view.state.cancelled !== '') driver.schedule();

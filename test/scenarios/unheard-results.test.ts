@@ -176,3 +176,23 @@ describe('a result beyond what a run keeps', () => {
     expect((await seen(world, driver)).status.failures).toMatchObject([{ task: 'a', type: 'ResultTooLarge' }]);
   });
 });
+
+test.each([
+  { what: 'is a warning', isClosed: false, warned: ['could not look for results; trying again'] },
+  { what: 'is no warning if the engine was closed meanwhile', isClosed: true, warned: [] },
+])('a sweep that fails $what', async ({ isClosed, warned }) => {
+  const world = new RunWorld();
+  const { results } = watched(world);
+  const warnings: string[] = [];
+  const nothing = (): void => undefined;
+  const log = { debug: nothing, info: nothing, error: nothing, warn: (_: object, text: string) => warnings.push(text) };
+  const engine = await world.engine({ results, log });
+  await world.begin(engine, { task: 'a' });
+  const glance = Promise.withResolvers<never>();
+  results.glance = () => glance.promise;
+  await world.clock.turn(11_000);
+  if (isClosed) engine.close();
+  glance.reject(new Error('Connection is closed.'));
+  await settle();
+  expect(warnings).toEqual(warned);
+});

@@ -44,6 +44,7 @@ export class Sweep {
   readonly #missingMessages: MissingMessages;
   #isRunning = false;
   #again = false;
+  #isClosed = false;
 
   constructor(ports: RunPorts, { drivers, holders, room }: SweepParts) {
     this.#ports = ports;
@@ -59,6 +60,7 @@ export class Sweep {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#missingMessages.close();
   }
 
@@ -83,8 +85,9 @@ export class Sweep {
     try {
       await this.#once(everything);
     } catch (error) {
-      const message = errorText(error);
-      this.#ports.log.warn({ error: message }, 'could not look for results; trying again');
+      // When a namespace moves, its connection is closed under a sweep, and the next operator looks.
+      if (!this.#isClosed)
+        this.#ports.log.warn({ error: errorText(error) }, 'could not look for results; trying again');
     } finally {
       this.#isRunning = false;
     }
