@@ -44,6 +44,9 @@ export interface DeviceAccount {
   readonly mostBusy: number;
 }
 
+/** How old the last report may have been when it was read. */
+const oldestReportSeconds = 10;
+
 export const noDeviceSeconds: DeviceSeconds = { busy: 0, idle: 0, unknown: 0 };
 
 /** `unknown`: the seconds that nobody has counted. `isCounted`: some earlier time of this pod was counted. */
@@ -72,9 +75,11 @@ export function withReport(
   const { slots, running, workedMs } = report;
   const use = { held: accelerator.count, busy: busyDevicesOf(accelerator, running) };
   if (workedMs === undefined) return { ...account, use };
-  // A worker that starts again counts from zero.
-  const seconds = Math.max(0, workedMs - (account.workedMs ?? workedMs)) / 1_000;
   const sideBySide = Math.max(1, slots);
+  const { busy, idle, unknown } = account.later;
+  const possible = ((busy + idle + unknown) / accelerator.count + oldestReportSeconds) * sideBySide;
+  // A worker that starts again counts from zero, and Celery's may count a task twice in the moment in which it ends.
+  const seconds = Math.min(possible, Math.max(0, workedMs - (account.workedMs ?? workedMs)) / 1_000);
   const least = (seconds * busyDevicesOf(accelerator, sideBySide)) / sideBySide;
   return {
     ...{ use, workedMs, covered: addSeconds(account.covered, explained(account.later, least)), later: noDeviceSeconds },

@@ -159,10 +159,10 @@ test('the time of short tasks on a GPU counts, also if another operator takes ov
   await send('brief', 'spin', [200], 30);
   await expect.poll(() => redis.get(`celery-task-meta-t${sent}`), { timeout: 60_000 }).toContain('SUCCESS');
   const busySlots = async () => (await statusOf('brief')).slots?.busy;
-  await expect.poll(busySlots, { timeout: 60_000 }).toBe(0);
 
   await operator.stop();
   operator = await startTestOperator(cluster.chart);
+  await expect.poll(busySlots, { timeout: 60_000 }).toBe(0);
   // A report that names this task has the time of all earlier ones, and only the new operator can have read it.
   const gate = newGate();
   await send('brief', 'waits', [gate.path], 1);

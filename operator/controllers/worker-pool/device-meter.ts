@@ -18,6 +18,8 @@ import { heldSinceMs, holdsNode } from '../../observed/pod-facts.ts';
 
 /** How often the status gets new numbers while pods hold devices. */
 const writeEveryMs = 5 * 60_000;
+/** A worker that is killed takes its sum with it, so the work since the last look is lost. */
+const lookEveryMs = 10_000;
 
 interface Meter {
   readonly sinceMs: number;
@@ -61,16 +63,19 @@ export class DeviceMeter {
       }),
     );
     const gone = [...earlier].filter(([uid]) => !accounts.has(uid)).map(([, account]) => account);
-    const next = { ...known, closed: sumOf(known.closed, gone), accounts, atMs: nowMs };
-    const isDue = accounts.size === 0 ? gone.length > 0 : nowMs - known.shownAtMs >= writeEveryMs;
+    // Without pods there is nothing to write. A write just as the first one comes would mark it as counted.
+    const shownAtMs = earlier.size === 0 ? nowMs : known.shownAtMs;
+    const next = { ...known, closed: sumOf(known.closed, gone), accounts, atMs: nowMs, shownAtMs };
+    const isDue = accounts.size === 0 ? gone.length > 0 : nowMs - shownAtMs >= writeEveryMs;
     this.#meter = isDue ? { ...next, shown: showing(next), shownAtMs: nowMs } : next;
     return this.#meter.shown;
   }
 
-  /** When the status needs new numbers although nothing else happens. */
+  /** When to look although nothing else happens. */
   lookAgainAtMs(): number | undefined {
     const meter = this.#meter;
-    return meter === undefined || meter.accounts.size === 0 ? undefined : meter.shownAtMs + writeEveryMs;
+    if (meter === undefined || meter.accounts.size === 0) return undefined;
+    return Math.min(meter.atMs + lookEveryMs, meter.shownAtMs + writeEveryMs);
   }
 }
 

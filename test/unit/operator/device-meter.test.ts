@@ -57,8 +57,9 @@ describe('the time of devices', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     const seen = { pods: [aPod('a', 0)], leases: [] };
     const first = meter.look(pool, seen, at(0));
-    expect(meter.lookAgainAtMs()).toBe(at(300));
+    expect(meter.lookAgainAtMs()).toBe(at(10));
     expect(meter.look(pool, seen, at(299))).toBe(first);
+    expect(meter.lookAgainAtMs()).toBe(at(300));
     expect(seconds(meter.look(pool, seen, at(300)))).toEqual([0, 300, 0]);
     expect(seconds(meter.look(pool, { ...seen, pods: [] }, at(301)))).toEqual([0, 301, 0]);
     expect(meter.lookAgainAtMs()).toBeUndefined();
@@ -120,6 +121,31 @@ describe("with the worker's own sum, the time of devices", () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     for (const [second, worked] of [0, 5, 0, 3].entries()) meter.look(pool, told(worked), at(second * 10));
     expect(seconds(meter.look(pool, { pods: [] }, at(30)))).toEqual([8, 22, 0]);
+  });
+
+  test('has a long task whose worker was killed and starts again', () => {
+    const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
+    for (let nowMs = at(0); nowMs < at(285); nowMs = meter.lookAgainAtMs() ?? Infinity)
+      meter.look(pool, told((nowMs - at(0)) / 1_000, 1), nowMs);
+    meter.look(pool, told(0), at(290));
+    expect(seconds(meter.look(pool, { pods: [] }, at(290)))).toEqual([280, 10, 0]);
+  });
+
+  test('is hardly changed by one sum that has a long task twice', () => {
+    const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
+    meter.look(pool, told(0, 1), at(0));
+    meter.look(pool, told(595, 1), at(595));
+    meter.look(pool, told(1_200), at(600));
+    meter.look(pool, told(600), at(1_200));
+    expect(seconds(meter.look(pool, { pods: [] }, at(1_200)))).toEqual([610, 590, 0]);
+  });
+
+  test('has the work of the first pod after a long time at zero, if another operator takes over', () => {
+    const [first, next, late] = [new DeviceMeter(), new DeviceMeter(), [aPod('a', 600)]];
+    first.look(poolWith({ count: 1 }, before), { pods: [] }, at(0));
+    const pool = poolWith({ count: 1 }, first.look(poolWith({ count: 1 }, before), { pods: late }, at(602)));
+    next.look(pool, { ...told(200), pods: late }, at(850));
+    expect(seconds(next.look(pool, { pods: [] }, at(850)))).toEqual([200, 0, 50]);
   });
 
   test('has the work of a pod that the last operator has not written down', () => {
