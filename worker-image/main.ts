@@ -68,6 +68,7 @@ async function run(config: Config, log: Logger): Promise<number> {
   await lease.end();
   await Promise.all([connections.close(), tracing?.close()]);
   health?.close();
+  beginLastWords();
   log.info({ isClean }, 'the worker has ended');
   return reason === 'SIGTERM' || reason === 'SIGINT' ? 0 : 1;
 }
@@ -157,18 +158,25 @@ function firstOwnError(log: Logger, isConnected: () => boolean): Promise<'OwnErr
 }
 
 function leave(log: Logger, signal: string): never {
+  beginLastWords();
   log.info({ signal }, 'the worker ends before it was connected');
   process.exit(0);
 }
 
 function end(log: Logger, fields: object, message: string): never {
+  beginLastWords();
   log.fatal(fields, message);
   process.exit(1);
 }
 
+/** `exitPastThreads` does not wait for lines that are being written. */
+function beginLastWords(): void {
+  stdout = destination({ dest: 1, sync: true });
+}
+
 exitIfAskedForVersion();
 const level = process.env['ARPEGGIO_LOG_LEVEL'] ?? 'info';
-const stdout = destination(1);
+let stdout = destination(1);
 // `plainJson` escapes control characters, so that the output of a task cannot control the reader's terminal.
 const plain = { write: (line: string): void => void stdout.write(plainJson(line)) };
 const log = pino({ level, base: null, timestamp: pino.stdTimeFunctions.isoTime }, plain);

@@ -1,8 +1,9 @@
+import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, afterEach, describe, expect, test, vi } from 'vitest';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import type { CallSupport } from '#worker/runtime/call-runner.ts';
 import { ThreadRunner } from '#worker/runtime/thread-runner.ts';
@@ -181,4 +182,80 @@ describe('quick calls that come together', () => {
     expect(outcomes.map(({ kind }) => kind)).toEqual(['Succeeded', 'Lost', 'Succeeded']);
     expect(await calls()).toEqual(['c']);
   }, 60_000);
+});
+
+/** After its end, `leave(then)` blocks its thread until the file `free` exists. */
+const leaveSource = `import { existsSync, writeFileSync } from 'node:fs';
+  import { threadId } from 'node:worker_threads';
+  const here = (name) => new URL(name, import.meta.url);
+  export const leave = (then) => {
+    if (then !== undefined) setImmediate(() => {
+      writeFileSync(here('blocks'), '');
+      while (!existsSync(here('free'))) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
+      if (then === 'exit') process.exit(3);
+    });
+    return threadId;
+  };`;
+
+describe('a thread that is blocked by what a call has left', { timeout: 60_000 }, () => {
+  let folder: string;
+  let runner: ThreadRunner;
+  let warnings: string[];
+  const leave = (...args: string[]) =>
+    runner.run({ request: { ...call.request, task: 'leave' }, argsText: stringifyJson(args), kwargsText }, support);
+  /** Resolves when the thread is blocked. */
+  const block = async (then = 'stay'): Promise<void> => {
+    await rm(join(folder, 'blocks'), { force: true });
+    await leave(then);
+    await expect.poll(() => existsSync(join(folder, 'blocks')), { timeout: 50_000 }).toBe(true);
+  };
+
+  beforeEach(async () => {
+    [folder, warnings] = [await mkdtemp(join(tmpdir(), 'tasks-')), []];
+    const tasksPath = join(folder, 'tasks.mjs');
+    await writeFile(tasksPath, leaveSource);
+    const log = { warn: (_: object, text: string) => void warnings.push(text) };
+    runner = await ThreadRunner.open({ url: taskThreadUrl, tasksPath, onLeft: () => undefined, log });
+  }, 60_000);
+  afterEach(async () => {
+    vi.useRealTimers();
+    await runner.close();
+    await rm(folder, { recursive: true });
+  });
+
+  test('loses no call that waits for it when it exits', async () => {
+    await block('exit');
+    const waiting = leave();
+    await writeFile(join(folder, 'free'), '');
+    expect(await waiting).toMatchObject({ kind: 'Succeeded' });
+  });
+
+  test('does not start the time limit of the call that it keeps waiting', async () => {
+    await block();
+    const begunAfter: number[] = [];
+    const begin = (): void => void begunAfter.push(warnings.length);
+    await runner.run({ ...call, request: { ...call.request, task: 'leave' } }, { ...support, begin });
+    expect(begunAfter).toEqual([1]);
+  });
+
+  test('is ended after a minute', async () => {
+    await block();
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    const waiting = leave();
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(await waiting).toMatchObject({ kind: 'Succeeded' });
+    vi.advanceTimersByTime(59_000);
+    expect(warnings).toHaveLength(1);
+    vi.advanceTimersByTime(1_000);
+    expect(warnings[1]).toMatch(/for a minute, and is ended/);
+  });
+
+  test('holds no call back when the runner closes', async () => {
+    for (let n = 0; n < 4; n += 1) await block();
+    const waiting = leave();
+    await expect.poll(() => warnings.length, { timeout: 50_000 }).toBe(4);
+    await runner.close();
+    expect(await waiting).toMatchObject({ kind: 'Lost' });
+    await expect.poll(() => runner.mayHoldProcess, { timeout: 50_000 }).toBe(false);
+  });
 });

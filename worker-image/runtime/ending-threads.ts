@@ -16,21 +16,26 @@ export interface EndingOptions {
  */
 export class EndingThreads {
   readonly #options: EndingOptions;
-  #ending = 0;
+  #alive = 0;
   #stuck = 0;
 
   constructor(options: EndingOptions) {
     this.#options = options;
   }
 
-  get isEmpty(): boolean {
-    return this.#ending === 0;
+  get haveAllEnded(): boolean {
+    return this.#alive === 0;
+  }
+
+  /** Call this for each new thread. */
+  watch(worker: Worker): void {
+    this.#alive += 1;
+    worker.once('exit', () => (this.#alive -= 1));
   }
 
   /** Resolves when the thread has ended, or when it is known that it does not. `task` ran last in it. */
   end(worker: Worker, task: string | undefined): Promise<void> {
     const { log, most, onClogged } = this.#options;
-    this.#ending += 1;
     return new Promise((resolve) => {
       let isStuck = false;
       const timer = setTimeout(() => {
@@ -42,7 +47,6 @@ export class EndingThreads {
       }, ENDED_WITHIN_MS);
       void worker.terminate().finally(() => {
         clearTimeout(timer);
-        this.#ending -= 1;
         if (isStuck) this.#stuck -= 1;
         resolve();
       });

@@ -74,9 +74,9 @@ export class ThreadRunner implements CallRunner {
     return new ThreadRunner(options, await ThreadSlot.open(options, endingThreads), endingThreads);
   }
 
-  /** Whether a thread may be in a call into native code, for which the end of the process would wait. */
+  /** Any thread, also an idle one, may be in a call into native code, for which the end of the process would wait. */
   get mayHoldProcess(): boolean {
-    return this.#busy.size > 0 || !this.#ending.isEmpty;
+    return !this.#ending.haveAllEnded;
   }
 
   run(call: TaskCall, support: CallSupport): Promise<Outcome> {

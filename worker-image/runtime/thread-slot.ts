@@ -103,6 +103,7 @@ export class ThreadSlot {
     const gate = new LineGate();
     const data: TaskThreadData = { tasksPath, tellsMemory: Number.isFinite(limits?.kibibytes), gate: gate.memory };
     const worker = new Worker(url, { workerData: data, name: 'arpeggio-task' });
+    ending.watch(worker);
     worker.on('message', (message: FromTaskThread) => {
       if (message.kind === 'Left') onLeft(message.error);
     });

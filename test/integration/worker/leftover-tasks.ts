@@ -1,5 +1,4 @@
 import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
-import { DatabaseSync } from 'node:sqlite';
 import { threadId } from 'node:worker_threads';
 
 /** Tasks that spoil their thread. They note what they do in the file `NOTES`. */
@@ -15,12 +14,11 @@ function blockUntil(word: string): void {
   while (!readFileSync(notes, 'utf8').includes(word)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
 }
 
-/** After its end, its thread is blocked until the notes have the word `free`. Then it goes on, or exits. */
-export function leave(then: 'flush' | 'exit' = 'flush'): number {
+/** After its end, its thread is blocked until the notes have the word `free`. */
+export function leave(): number {
   setImmediate(() => {
     note('blocks');
     blockUntil('free');
-    if (then === 'exit') process.exit(3);
     note('flushed');
   });
   return threadId;
@@ -36,7 +34,7 @@ export function hold(): void {
   blockUntil('free');
 }
 
-export function query(): unknown {
-  const endless = 'with recursive c(x) as (select 1 union all select x + 1 from c) select count(*) from c';
-  return new DatabaseSync(':memory:').prepare(endless).get();
+/** Nobody writes to this pipe. The call stays in native code like an endless query, but takes no processor from other tests. */
+export function query(): string {
+  return readFileSync(`${notes}.pipe`, 'utf8');
 }
