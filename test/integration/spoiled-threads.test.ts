@@ -83,7 +83,7 @@ describe('a call into native code that outlasts its time limit', () => {
   });
 
   test('makes the worker drain when there are four', async () => {
-    const worker = await work(4);
+    const worker = await work(16);
     expect(await Promise.all([query(), query(), query(), query()])).toMatchObject(Array(4).fill(timedOut));
     await expect.poll(() => worker.child.exitCode, patiently).toBe(1);
     expect(worker.output()).toMatch(/"signal":"ThreadsDoNotEnd".*the worker drains/);

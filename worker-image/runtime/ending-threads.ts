@@ -2,11 +2,12 @@ import type { Worker } from 'node:worker_threads';
 import type { WorkerLog } from './worker-ports.ts';
 
 const ENDED_WITHIN_MS = 5_000;
+/** Node has so many threads for all asynchronous native calls of the process. If they are stuck, no task can read a file. */
+const MOST_STUCK = 4;
 
 export interface EndingOptions {
   readonly log: Pick<WorkerLog, 'warn'> | undefined;
-  /** `onClogged` is called when so many threads do not end. */
-  readonly most: number;
+  /** Called when `MOST_STUCK` threads do not end. */
   readonly onClogged: (() => void) | undefined;
 }
 
@@ -35,7 +36,7 @@ export class EndingThreads {
 
   /** Resolves when the thread has ended, or when it is known that it does not. `task` ran last in it. */
   end(worker: Worker, task: string | undefined): Promise<void> {
-    const { log, most, onClogged } = this.#options;
+    const { log, onClogged } = this.#options;
     return new Promise((resolve) => {
       let isStuck = false;
       const timer = setTimeout(() => {
@@ -43,7 +44,7 @@ export class EndingThreads {
         this.#stuck += 1;
         log?.warn({ task, threads: this.#stuck }, 'a thread cannot be ended before its call into native code returns');
         resolve();
-        if (this.#stuck >= most) onClogged?.();
+        if (this.#stuck >= MOST_STUCK) onClogged?.();
       }, ENDED_WITHIN_MS);
       void worker.terminate().finally(() => {
         clearTimeout(timer);

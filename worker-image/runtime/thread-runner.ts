@@ -13,11 +13,6 @@ const ending = 'the worker ends';
 /** The modules have loaded before, so a failure may pass. These are the pauses before the further attempts. */
 const LOAD_AGAIN_MS = [500, 2_000];
 
-/** How many threads may be blocked, and how many may fail to end. */
-function mostUnusable({ concurrency = 1 }: ThreadOptions): number {
-  return Math.max(4, concurrency);
-}
-
 /**
  * Runs each call in a thread that runs nothing else at the same time. Threads start when they are needed, are reused,
  * and are replaced when they die or have done as much as their limits allow. Quick calls that come
@@ -58,7 +53,7 @@ export class ThreadRunner implements CallRunner {
 
   private constructor(options: ThreadOptions, first: ThreadSlot, endingThreads: EndingThreads) {
     this.#options = options;
-    this.#blocked = new BlockedThreads({ log: options.log, most: mostUnusable(options) });
+    this.#blocked = new BlockedThreads({ log: options.log, most: Math.max(4, options.concurrency ?? 1) });
     this.#ending = endingThreads;
     this.tasks = first.tasks;
     this.#idle = [first];
@@ -66,11 +61,7 @@ export class ThreadRunner implements CallRunner {
 
   /** Starts the first thread, which reports the available tasks. Throws `TasksUnusable`. */
   static async open(options: ThreadOptions): Promise<ThreadRunner> {
-    const endingThreads = new EndingThreads({
-      log: options.log,
-      most: mostUnusable(options),
-      onClogged: options.onClogged,
-    });
+    const endingThreads = new EndingThreads({ log: options.log, onClogged: options.onClogged });
     return new ThreadRunner(options, await ThreadSlot.open(options, endingThreads), endingThreads);
   }
 
