@@ -1,5 +1,7 @@
+import type { Workflow } from '#core/resources/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { KubeClient } from '#io/kube/client.ts';
+import { listObjects } from '#io/kube/list.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 
 /** A Workflow that has ended, and when the watch reported it. */
@@ -7,7 +9,10 @@ export type EndedWorkflow = { readonly status: WorkflowStatus; readonly atMs: nu
 
 type WatchLine = {
   readonly type: string;
-  readonly object: { readonly metadata: { readonly name: string }; readonly status?: WorkflowStatus };
+  readonly object: {
+    readonly metadata: { readonly name: string; readonly resourceVersion?: string };
+    readonly status?: WorkflowStatus;
+  };
 };
 
 /** Creates Workflows and watches them until they end, as a user would. Times are `performance.now()`. */
@@ -78,20 +83,34 @@ export class WorkflowFeed {
   }
 
   /**
-   * Opens the watch again whenever the server ends it, for example because we read too slowly. A new watch begins with
-   * all existing objects.
+   * The server ends a watch that reads too slowly. The next one continues from its last line: one that began with all
+   * existing objects would be ended again before it had read tens of thousands.
    */
   async #follow(): Promise<void> {
-    const query = { watch: true, timeoutSeconds: 3600 };
     const path = collectionPath(resources.workflows, this.#namespace);
+    let resourceVersion: string | undefined;
     while (this.#isOpen()) {
+      let last: string | undefined;
       try {
-        for await (const line of this.#client.watch({ path, query, signal: this.#stop.signal })) this.#hear(line);
+        resourceVersion ??= await this.#list();
+        const query = { watch: true, timeoutSeconds: 3600, resourceVersion };
+        for await (last of this.#client.watch({ path, query, signal: this.#stop.signal })) this.#hear(last);
       } catch (error) {
         if (!this.#isOpen()) return;
         console.error(`  the watch broke: ${String(error)}`);
+        if (last === undefined) resourceVersion = undefined;
       }
+      // The line that says that a version has expired has none.
+      if (last !== undefined) resourceVersion = (JSON.parse(last) as WatchLine).object.metadata.resourceVersion;
     }
+  }
+
+  /** Notes the Workflows that have ended, and returns the version from which to watch. */
+  async #list(): Promise<string> {
+    const scope = { resource: resources.workflows, namespace: this.#namespace };
+    const { objects, resourceVersion } = await listObjects<Workflow>(this.#client, scope, this.#stop.signal);
+    for (const object of objects) this.#note(object);
+    return resourceVersion;
   }
 
   #isOpen(): boolean {
@@ -100,8 +119,10 @@ export class WorkflowFeed {
 
   #hear(line: string): void {
     // Most of a large Workflow's lines consist of its spec, so only the last one is worth parsing.
-    if (!line.includes('"finishedAt"')) return;
-    const { object } = JSON.parse(line) as WatchLine;
+    if (line.includes('"finishedAt"')) this.#note((JSON.parse(line) as WatchLine).object);
+  }
+
+  #note(object: WatchLine['object']): void {
     const { name } = object.metadata;
     if (object.status?.finishedAt === undefined || this.#ended.has(name)) return;
     const ended = { status: object.status, atMs: performance.now() };
