@@ -6,6 +6,7 @@ import { OnlineWorkers } from '../../observed/online-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { DeploymentApplier } from './deployment-applier.ts';
 import { DeviceMeter } from './device-meter.ts';
+import { LastingIdleness } from './lasting-idleness.ts';
 import type { PodAnnotator } from './pod-annotator.ts';
 import { PodNotes } from './pod-notes.ts';
 import { PodStarts } from './pod-starts.ts';
@@ -27,6 +28,7 @@ export interface PoolState {
   readonly online: OnlineWorkers;
   readonly futureTimes: FutureTimes;
   readonly devices: DeviceMeter;
+  readonly idleness: LastingIdleness;
   readonly scaling: ScalingMemory;
   readonly podStarts: PodStarts;
   readonly ahead: PoolAhead;
@@ -54,6 +56,7 @@ export function newPoolState(uid: string, deps: ControllerDeps & AheadDeps, anno
     online: new OnlineWorkers(),
     futureTimes: new FutureTimes(),
     devices: new DeviceMeter(),
+    idleness: new LastingIdleness(),
     scaling,
     podStarts: new PodStarts(),
     ahead: new PoolAhead(deps, scaling),

@@ -1,7 +1,6 @@
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { sumDemand } from '#core/scaling/demand.ts';
 import { usualStartMs } from '#core/scaling/pod-start.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';
@@ -95,6 +94,7 @@ export class WorkerPoolController implements Controller {
       untilMs(noteAtMs, nowMs),
       untilMs(state.refresh.waitsUntilMs(nowMs), nowMs),
       untilMs(state.devices.lookAgainAtMs(), nowMs),
+      untilMs(state.idleness.lookAgainAtMs(nowMs), nowMs),
     ]);
   }
 
@@ -158,7 +158,7 @@ export class WorkerPoolController implements Controller {
     });
     const kept =
       pool.spec.runtime === 'Celery'
-        ? keepLauncher(desired, { ...seen, isWorking: isWorking(seen) })
+        ? keepLauncher(desired, { ...seen, isWorking: state.idleness.isWorking(seen, this.#deps.nowMs()) })
         : withReadinessProbe(desired, seen.deployment);
     return state.applier.apply(kept, { existing: seen.deployment, ownerUid: pool.metadata.uid });
   }
@@ -204,11 +204,6 @@ export class WorkerPoolController implements Controller {
 function startable(replicas: number, { connection, currentReplicas }: PoolObservation): number {
   const mayStart = connection?.state === 'Ready' && failureOf(connection) === undefined;
   return mayStart ? replicas : Math.min(currentReplicas, replicas);
-}
-
-/** Whether its pods have something to do. In doubt they have. */
-function isWorking({ currentReplicas, demand }: PoolObservation): boolean {
-  return currentReplicas > 0 && (demand === undefined || sumDemand(demand) > 0);
 }
 
 /**

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { LastingIdleness } from '#operator/controllers/worker-pool/lasting-idleness.ts';
+
+const withTasks = (inFlight: number) => ({ currentReplicas: 1, demand: { waiting: 0, held: 0, inFlight } });
+
+test('a moment without work does not make a pool idle, but ten seconds do', () => {
+  const idleness = new LastingIdleness();
+  const looks = [1, 0, 1, 0, 0].map((tasks, at) => idleness.isWorking(withTasks(tasks), at * 6_000));
+  expect([looks, idleness.lookAgainAtMs(24_000)]).toEqual([[true, true, true, true, true], 28_000]);
+  expect([idleness.isWorking(withTasks(0), 28_000), idleness.lookAgainAtMs(28_000)]).toEqual([false, undefined]);
+});
+
+test('a pool works if its tasks are too short for any look, or if its queues cannot be read', () => {
+  const idleness = new LastingIdleness();
+  idleness.isWorking(withTasks(0), 0);
+  expect(idleness.isWorking({ ...withTasks(0), lastTaskAtMs: 55_000 }, 60_000)).toBe(true);
+  expect(idleness.isWorking({ currentReplicas: 1 }, 600_000)).toBe(true);
+});
+
+test('a pool without pods is idle at once', () => {
+  expect(new LastingIdleness().isWorking({ ...withTasks(1), currentReplicas: 0 }, 0)).toBe(false);
+});
