@@ -170,19 +170,20 @@ describe('the charts', () => {
     const ref = { namespace: 'shop', name: 'arpeggio' };
     const store = new TrendStore({ results, settings: { resultKeyPrefix: '' }, ref });
     const now = Math.floor(Date.now() / 60_000);
+    // Both numbers are above any that the operator may have seen of the earlier tests' tasks.
     for (const ago of [900, 600]) {
       for (let minute = now - ago; minute < now - ago + 120; minute += 1)
-        await store.add({ minute, samples: new Map([[uid, [ago, 1]]]) });
+        await store.add({ minute, samples: new Map([[uid, [ago, 70]]]) });
     }
     results.disconnect();
     const page = await open('#/queues/shop/default', 'viewer');
     await page.getByRole('link', { name: '24 hours' }).click();
-    await expect.poll(() => legendOf(page, 'Depth')).toBe('Depth highest waiting 900 at work 1');
+    await expect.poll(() => legendOf(page, 'Depth')).toBe('Depth highest waiting 900 at work 70');
     const plot = page.getByRole('figure', { name: 'Depth' }).locator('.chart-plot');
     const { width = 0 } = (await plot.boundingBox()) ?? {};
     const pointAt = (hoursAgo: number) => plot.hover({ position: { x: width * (1 - hoursAgo / 24), y: 20 } });
     await pointAt(9);
-    await expect.poll(() => legendOf(page, 'Depth')).toMatch(/^Depth \d\d:\d\d waiting 600 at work 1$/);
+    await expect.poll(() => legendOf(page, 'Depth')).toMatch(/^Depth \d\d:\d\d waiting 600 at work 70$/);
     await pointAt(11.5);
     await expect.poll(() => legendOf(page, 'Depth')).toMatch(/waiting not known/);
     expect(await plot.locator('.chart-gap').count()).toBeGreaterThanOrEqual(3);
