@@ -1,5 +1,5 @@
-# The worker image with the tasks of all examples. Build in this folder: docker build -t ghcr.io/arpeggio-dev/examples:0.3.0 .
-ARG WORKER_IMAGE=ghcr.io/arpeggio-dev/worker:0.3.0
+# The worker image with the tasks of all examples. Build in this folder: docker build -t ghcr.io/arpeggio-dev/examples:0.4.0 .
+ARG WORKER_IMAGE=ghcr.io/arpeggio-dev/worker:0.4.0
 FROM ${WORKER_IMAGE}
 
 COPY ml-pipeline/*.ts /app/tasks/ml-pipeline/

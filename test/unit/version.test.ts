@@ -22,9 +22,10 @@ test('the version is later than that of every recorded release', () => {
   );
 });
 
-test('the lock file and the chart have the version', () => {
+test('the lock file, the chart and the Python package have the version', () => {
   expect(JSON.parse(read('package-lock.json'))).toMatchObject({ version, packages: { '': { version } } });
   expect(load(read('charts/arpeggio/Chart.yaml'))).toMatchObject({ version, appVersion: version });
+  expect(read('python/pyproject.toml')).toContain(`\nversion = "${version}"\n`);
 });
 
 test.each(['operator', 'worker-image'])('the image of %s has the version as a label', (folder) => {
