@@ -1,5 +1,4 @@
 import { describe } from 'vitest';
-import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { operatorBrokerSuite } from './operator-broker-suite.ts';
 
@@ -18,23 +17,6 @@ describe('the operator on Redis', () => {
       mayDropWaiting: false,
       servesHighestFirst: false,
       mostHeaderBytes: 1024 * 1024,
-    },
-  });
-});
-
-describe('the operator on RabbitMQ', () => {
-  const rabbit = rabbitOfFile();
-  operatorBrokerSuite({
-    secret: () => ({ broker: rabbit.url, results: redis.url(), management: rabbit.managementUrl }),
-    client,
-    prefixKey: 'resultKeyPrefix',
-    traits: {
-      name: 'RabbitMQ',
-      canListWaiting: false,
-      canWeighForCelery: false,
-      mayDropWaiting: true,
-      servesHighestFirst: true,
-      mostHeaderBytes: 32 * 1024,
     },
   });
 });

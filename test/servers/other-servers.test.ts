@@ -12,9 +12,9 @@ import { openConnection } from '#operator/connections/open-connection.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { otherServerPath, otherServers } from '../support/redis-servers.ts';
 import { openRedisRunStore } from '../support/run-stores.ts';
-import { brokerSuite } from './broker-suite.ts';
-import { resultStoreSuite } from './result-store-suite.ts';
-import { runStoreSuite } from './run-store-suite.ts';
+import { brokerSuite } from '../conformance/broker-suite.ts';
+import { resultStoreSuite } from '../conformance/result-store-suite.ts';
+import { runStoreSuite } from '../conformance/run-store-suite.ts';
 
 /** What differs between servers: how they refuse, and how they run our scripts. All else is tried on one of them. */
 describe.each(otherServers)('on %s', (name) => {

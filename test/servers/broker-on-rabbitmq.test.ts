@@ -8,8 +8,8 @@ import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { rabbitOfFile, type RabbitRelease } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
-import { brokerSuite, type BrokerUnderTest } from './broker-suite.ts';
-import { trafficSuite } from './traffic-suite.ts';
+import { brokerSuite, type BrokerUnderTest } from '../conformance/broker-suite.ts';
+import { trafficSuite } from '../conformance/traffic-suite.ts';
 
 const redis = redisOfFile();
 const transports: AmqpTransport[] = [];

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll } from 'vitest';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
-import { kubeApplySuite } from './kube-apply-suite.ts';
-import { kubeObjectsSuite } from './kube-objects-suite.ts';
-import { kubeRecordsSuite } from './kube-records-suite.ts';
-import type { KubeWorld } from './kube-world.ts';
-import { kubeWatchSuite } from './kube-watch-suite.ts';
+import { kubeApplySuite } from '../conformance/kube-apply-suite.ts';
+import { kubeObjectsSuite } from '../conformance/kube-objects-suite.ts';
+import { kubeRecordsSuite } from '../conformance/kube-records-suite.ts';
+import type { KubeWorld } from '../conformance/kube-world.ts';
+import { kubeWatchSuite } from '../conformance/kube-watch-suite.ts';
 import { openRealKube } from './real-kube-world.ts';
-import { reflectorSuite } from './reflector-suite.ts';
+import { reflectorSuite } from '../conformance/reflector-suite.ts';
 
 let cluster: BorrowedCluster;
 beforeAll(async () => {

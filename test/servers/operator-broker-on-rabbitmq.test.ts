@@ -1,0 +1,24 @@
+import { describe } from 'vitest';
+import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { redisOfFile } from '../support/redis-of-file.ts';
+import { operatorBrokerSuite } from '../conformance/operator-broker-suite.ts';
+
+const redis = redisOfFile();
+const client = () => redis.client();
+
+describe('the operator on RabbitMQ', () => {
+  const rabbit = rabbitOfFile();
+  operatorBrokerSuite({
+    secret: () => ({ broker: rabbit.url, results: redis.url(), management: rabbit.managementUrl }),
+    client,
+    prefixKey: 'resultKeyPrefix',
+    traits: {
+      name: 'RabbitMQ',
+      canListWaiting: false,
+      canWeighForCelery: false,
+      mayDropWaiting: true,
+      servesHighestFirst: true,
+      mostHeaderBytes: 32 * 1024,
+    },
+  });
+});

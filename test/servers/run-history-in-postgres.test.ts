@@ -1,0 +1,62 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { encodePast } from '#core/history/past-run.ts';
+import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
+import type { HistoryPlace } from '#io/history/redis/redis-history.ts';
+import { forgetUncopied, readUncopied } from '#io/history/redis/uncopied-runs.ts';
+import { addToPlace, day, partsOf, runHistorySuite, uidsIn, type Ended } from '../conformance/run-history-suite.ts';
+import { startPostgres, type RunningPostgres } from '../support/postgres.ts';
+import { redisOfFile } from '../support/redis-of-file.ts';
+
+const redis = redisOfFile();
+let server: RunningPostgres;
+let postgres: PostgresHistory;
+beforeAll(async () => {
+  server = await startPostgres();
+  postgres = new PostgresHistory(server.url);
+});
+afterAll(async () => {
+  await postgres.close();
+  await server.stop();
+});
+
+const place = (namespaceUid: string): HistoryPlace => ({ client: redis.client(), prefix: 'p:', namespaceUid });
+
+async function addToPostgres(namespaceUid: string, run: Ended): Promise<void> {
+  const { summary, details } = partsOf(run);
+  const { uid, endedAtMs } = run;
+  await postgres.prepare();
+  await postgres.add([{ namespaceUid, uid, endedAtMs, summary: encodePast(summary), details: encodePast(details) }]);
+}
+
+describe('the history in PostgreSQL', () => {
+  runHistorySuite(addToPostgres, (uid) => postgres.of(uid));
+
+  test('finds the runs of one Workflow among all others', async () => {
+    const runs = ['hourly', 'nightly', 'hourly', 'nightly'].map((workflow, at) => ({ uid: `${at}`, workflow, at }));
+    for (const { at, ...run } of runs) await addToPostgres('search', { ...run, endedAtMs: 50 * day + at });
+    const store = postgres.of('search');
+    const first = await store.pageAfter(undefined, 1, 'hourly');
+    const next = await store.pageAfter(first[0], 10, 'hourly');
+    expect([first, next].map((page) => page.map(({ uid }) => uid))).toEqual([['2'], ['0']]);
+  });
+
+  test('drops the oldest runs, a few at a time', async () => {
+    for (const endedAtMs of [3, 1, 2, 60 * day]) await addToPostgres('age', { uid: `${endedAtMs}`, endedAtMs });
+    expect(await postgres.dropBefore(day, 2)).toBe(2);
+    expect(await uidsIn(postgres.of('age'))).toEqual([`${60 * day}`, '3']);
+    expect([await postgres.dropBefore(day, 2), await postgres.dropBefore(day, 2)]).toEqual([1, 0]);
+  });
+
+  test('tells which runs PostgreSQL does not have, also one that ended again while it was copied', async () => {
+    await addToPlace(place('copied'), { uid: 'a', endedAtMs: 40 * day, isCopied: true });
+    const copied = place('copied');
+    const { names, runs } = await readUncopied(copied, 10);
+    await addToPlace(place('copied'), { uid: 'a', endedAtMs: 41 * day, isCopied: true });
+    await postgres.prepare();
+    await postgres.add(runs);
+    await forgetUncopied(copied, names);
+    const again = await readUncopied(copied, 10);
+    expect([runs, again.runs].map(([run]) => run?.endedAtMs)).toEqual([40 * day, 41 * day]);
+    expect(await readUncopied(place('other'), 10)).toEqual({ names: [], runs: [] });
+  });
+});
