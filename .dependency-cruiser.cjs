@@ -171,7 +171,7 @@ module.exports = {
     ),
     rule(
       'nothing-imports-test',
-      { pathNot: '^(test/|tools/(bench|checks|test-run|endurance/celery)/)' },
+      { pathNot: '^(test/|vitest[.]config[.]ts|tools/(bench|checks|test-run|endurance/celery)/)' },
       { path: '^test/' },
       'Tests are leaves; only the benchmark, the endurance run of Celery pools, and what makes beforehand what tests need, use their servers.',
     ),

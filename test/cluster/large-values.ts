@@ -60,7 +60,9 @@ export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): voi
 
 /** Adds these keys to the connection, and runs the Workflow `passes`, whose tasks hand each other large values. */
 async function passValues(lab: EffectsLab, keys: Readonly<Record<string, string>>): Promise<void> {
-  const tasks = ['celery/large.py', 'tasks/value-tasks.ts'].map((path) => join(REPOSITORY, 'test/integration', path));
+  const tasks = ['test/integration/celery/large.py', 'test/integration/tasks/value-tasks.ts'].map((path) =>
+    join(REPOSITORY, path),
+  );
   await lab.kubectl('create', 'configmap', 'tasks', ...tasks.map((path) => `--from-file=${path}`));
   await lab.kubectl('label', 'namespace', lab.namespace, 'pod-security.kubernetes.io/enforce=restricted');
   await lab.kubectl('patch', 'secret', 'arpeggio', '--type=merge', '-p', JSON.stringify({ stringData: keys }));

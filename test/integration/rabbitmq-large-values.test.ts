@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { startLaunched } from '../support/launched-celery.ts';
@@ -11,7 +10,6 @@ import { redisOfFile } from '../support/redis-of-file.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const MIB = 1024 ** 2;
-const folder = join(REPOSITORY, 'test', 'integration');
 const redis = redisOfFile();
 const rabbit = rabbitOfFile();
 
@@ -32,11 +30,17 @@ beforeAll(async () => {
     ARPEGGIO_VALUES_ACCESS_KEY: connection.valuesAccessKey,
     ARPEGGIO_VALUES_SECRET_KEY: connection.valuesSecretKey,
   };
-  const app = join(folder, 'celery', 'large.py');
+  const app = join(import.meta.dirname, 'celery', 'large.py');
   const [url, amqpUrl] = [redis.url(), rabbit.url];
   [pod, worker] = await Promise.all([
     startLaunched({ app, redisUrl: url, amqpUrl, podUid: 'pod-a', connection }),
-    startWorker({ url: amqpUrl, tasks: join(folder, 'tasks'), queues: 'typescript', podUid: 'pod-b', env }),
+    startWorker({
+      url: amqpUrl,
+      tasks: join(import.meta.dirname, 'tasks'),
+      queues: 'typescript',
+      podUid: 'pod-b',
+      env,
+    }),
   ]);
   workflows = await CeleryWorkflows.open(url, 'celery', { amqp: rabbit.address, valuesAbove: 64 * 1024 });
 }, 600_000);

@@ -12,6 +12,7 @@ import { Reflector } from '#io/kube/reflector.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { bundlePage } from '../../scripts/page-bundle.ts';
+import { builtOnce } from '../support/built-once.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { tokenIn } from '../../tools/cluster/service-account.ts';
 import { openDashboardPage, startBrowser } from '../support/dashboard-page.ts';
@@ -233,8 +234,7 @@ test('the form of the dashboard checks the values, starts a run, and shows it', 
   await kubectl(['create', 'serviceaccount', 'ann', ...here]);
   await kubectl(['create', 'rolebinding', 'ann', '--clusterrole=edit', '--serviceaccount=templates:ann', ...here]);
   const token = tokenIn(await lab.cluster.asServiceAccount('templates', 'ann'));
-  const pageFolder = join(lab.cluster.folder, 'page');
-  await bundlePage(pageFolder);
+  const pageFolder = await builtOnce('page', bundlePage);
   const [dashboard, browser] = await Promise.all([startTestDashboard(lab.cluster, pageFolder), startBrowser()]);
   onTestFinished(async () => {
     await browser.close();

@@ -15,8 +15,7 @@ import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 /** Large values on a volume. A folder of this machine stands for the volume that pods mount. */
 
 const MIB = 1024 ** 2;
-const tests = join(REPOSITORY, 'test', 'integration');
-const app = join(tests, 'celery', 'large.py');
+const app = join(import.meta.dirname, 'celery', 'large.py');
 const redis = redisOfFile();
 const rabbit = rabbitOfFile();
 const volume = mkdtempSync(join(tmpdir(), 'arpeggio-volume-'));
@@ -27,7 +26,13 @@ afterAll(() => rmSync(volume, { recursive: true, force: true }));
 
 function startTypescript(url: string, results: string): Promise<WorkerProcess> {
   const more = { ...env, ARPEGGIO_RESULTS_URL: results, ARPEGGIO_VALUES_URL: connection.values };
-  return startWorker({ url, tasks: join(tests, 'tasks'), queues: 'typescript', podUid: 'pod-b', env: more });
+  return startWorker({
+    url,
+    tasks: join(import.meta.dirname, 'tasks'),
+    queues: 'typescript',
+    podUid: 'pod-b',
+    env: more,
+  });
 }
 
 describe.each([
@@ -152,7 +157,7 @@ test('a TypeScript worker reports a volume that does not work, and takes that ba
   const url = redis.url(6);
   const worker = await startWorker({
     url,
-    tasks: join(tests, 'tasks'),
+    tasks: join(import.meta.dirname, 'tasks'),
     queues: 'celery',
     env: { ...more, ARPEGGIO_RESULTS_URL: url },
   });

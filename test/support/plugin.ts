@@ -1,5 +1,4 @@
-import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
 import { embeddedPython } from '../../scripts/embedded-python.ts';
@@ -7,12 +6,16 @@ import { esmBanner } from '../../scripts/esm-banner.ts';
 import type { ApiCluster } from '../../tools/cluster/api-level.ts';
 import { tryCommand, type CommandOutcome } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
+import { builtOnce } from './built-once.ts';
 
 export type Plugin = (...args: readonly string[]) => Promise<CommandOutcome>;
 
 /** Makes the files of `kubectl arpeggio` as they are in the package, and resolves to the folder with what npm links. */
 export async function buildPlugin(): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-plugin-'));
+  return join(await builtOnce('plugin', buildInto), 'bin');
+}
+
+async function buildInto(folder: string): Promise<void> {
   const [lib, bin] = [join(folder, 'cli'), join(folder, 'bin')];
   for (const each of [lib, bin]) mkdirSync(each);
   copyFileSync(join(REPOSITORY, 'package.json'), join(folder, 'package.json'));
@@ -25,7 +28,6 @@ export async function buildPlugin(): Promise<string> {
     banner: { js: esmBanner },
   });
   symlinkSync(join(lib, 'kubectl-arpeggio.mjs'), join(bin, 'kubectl-arpeggio'));
-  return bin;
 }
 
 /** Runs `kubectl arpeggio` as kubectl finds it: a file of that name in the PATH. */

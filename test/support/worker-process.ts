@@ -1,6 +1,8 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { join } from 'node:path';
 import { boundToParent } from './bound-process.ts';
+import { builtOnce } from './built-once.ts';
 import { endWithFile } from './leftovers.ts';
 
 export interface WorkerOptions {
@@ -23,15 +25,19 @@ export interface WorkerProcess {
   stop(signal: NodeJS.Signals): Promise<number | null>;
 }
 
-/** The variable that holds the path of the worker as the image has it, if a suite has made it. */
-export const BUNDLED_WORKER = 'ARPEGGIO_TEST_WORKER';
-
-const ownMain = process.env[BUNDLED_WORKER] ?? new URL('../../worker-image/main.ts', import.meta.url).pathname;
+/** The tests start a hundred workers, and the program of the image starts in two thirds of the time of the sources. */
+async function bundledWorker(): Promise<string> {
+  const folder = await builtOnce('worker', async (outdir) => {
+    const { bundleProgram, workerEntries } = await import('../../scripts/program-bundle.ts');
+    await bundleProgram(workerEntries(), outdir);
+  });
+  return join(folder, 'main.mjs');
+}
 
 /** Starts a worker and resolves when it is connected. */
 export async function startWorker(options: WorkerOptions): Promise<WorkerProcess> {
-  const { url, tasks, queues = 'celery', concurrency = 2, podUid = 'pod-1', env = {}, main = ownMain } = options;
-  const [program, ...args] = boundToParent([process.execPath, main]);
+  const { url, tasks, queues = 'celery', concurrency = 2, podUid = 'pod-1', env = {} } = options;
+  const [program, ...args] = boundToParent([process.execPath, options.main ?? (await bundledWorker())]);
   const child = spawn(program, args, {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {

@@ -20,7 +20,7 @@ async function celery(options: EndureOptions): Promise<boolean> {
     console.error(`--interrupt is ${interrupt}; there are: ${servers.join(', ')}`);
     return false;
   }
-  await installPrerequisites(['golden']);
+  await installPrerequisites(['end-to-end']);
   // Each process that is started listens for the end of this one.
   process.setMaxListeners(0);
   const began = performance.now();

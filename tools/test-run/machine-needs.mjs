@@ -1,5 +1,6 @@
 // What each suite needs of a machine. Plain JavaScript for any Node >= 20, because it runs before `npm ci`.
 import { readFileSync } from 'node:fs';
+import { OTHER_SUITES } from './request.mjs';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
@@ -9,8 +10,9 @@ const PYTHON = '3.11';
 /** Free space for the first run, which builds Kubernetes and installs every server, and for a later one. */
 const GIGABYTES = { first: 10, later: 4 };
 
-const withServers = ['conformance', 'integration', 'cluster'];
-const withPython = ['static', 'unit', 'golden', ...withServers];
+const withServers = OTHER_SUITES;
+const withRedis = ['conformance', 'end-to-end', ...withServers];
+const withPython = ['static', 'unit', 'golden', 'end-to-end', ...withServers];
 
 /** `isMet` looks at the machine. A need with `packages` is met by installing these Debian packages. */
 const needs = [
@@ -53,13 +55,13 @@ const needs = [
   },
   {
     what: `Python ${PYTHON} or newer`,
-    by: ['integration', 'cluster'],
+    by: withPython.filter((name) => name !== 'unit'),
     isMet: (machine) => isAtLeast(machine.ask('python3', '--version') ?? PYTHON, PYTHON),
     way: 'put a newer python3 first on the PATH',
   },
-  program('redis-server', ['golden', 'scenarios', ...withServers], 'redis-server'),
-  program('openssl', ['conformance', 'integration'], 'openssl'),
-  program('git', ['integration'], 'git'),
+  program('redis-server', withRedis, 'redis-server'),
+  program('openssl', ['servers', 'integration'], 'openssl'),
+  program('git', ['unit', 'integration'], 'git'),
   program('promtool', ['integration'], 'prometheus'),
   {
     what: 'Chromium, or its path in ARPEGGIO_CHROMIUM',
@@ -97,11 +99,11 @@ function isAtLeast(text, least) {
 }
 
 /**
- * What the machine lacks for these suites; no suite means all. `packages` are those that the test run can install by
+ * What the machine lacks for these suites. `packages` are those that the test run can install by
  * itself. `lacks` has a sentence, with the way out, for each of the rest.
  */
 export function lacksOf(suites, machine) {
-  const chosen = (by) => by.filter((name) => suites.length === 0 || suites.includes(name));
+  const chosen = (by) => by.filter((name) => suites.includes(name));
   const unmet = needs.filter(({ by, isMet }) => chosen(by).length > 0 && !isMet(machine));
   const hasApt = machine.has('apt-get');
   const isInstallable = ({ packages }) => packages !== undefined && machine.isRoot && hasApt;
@@ -121,7 +123,7 @@ export function lacksOf(suites, machine) {
 export function stopIfLacking(lacks) {
   if (lacks.length === 0) return;
   console.log(['This machine lacks:', ...lacks.map((lack) => `  - ${lack}`)].join('\n'));
-  console.log("No test was run. To run only some suites, name them: 'npm test -- unit scenarios'");
+  console.log("No test was run. To run only some suites, name them ('npm test -- unit scenarios'), or add --quick");
   console.log(`0 passed, ${lacks.length} failed`);
   process.exit(1);
 }

@@ -1,54 +1,77 @@
+import { errorText } from '#core/base/error-text.ts';
 import { durationText, endOnSignals } from '../../scripts/command.ts';
+import { dearestFiles, keepAsUsual } from './file-times.ts';
+import { stagesOf, type Batch } from './lanes.ts';
+import { LAST_RUNS, noteLastRuns } from './last-runs.ts';
 import { installPrerequisites } from './prerequisites.ts';
-import { makeProvisions } from './provisions.ts';
+import { beginProvisions } from './provisions.ts';
+import { requestOf, SUITES, type Request } from './request.mjs';
 import { runBatch, type BatchResult } from './run-batch.ts';
-import { stagesOf, SUITES, type Lane, type SuiteName } from './suites.ts';
+import { select, type Selection } from './selection.ts';
+import { batchText, leftOutText } from './summary.ts';
 import { sumOf } from './tally.ts';
+import { testFilesOf } from './test-files.ts';
 
-function chosenSuites(words: readonly string[]): readonly SuiteName[] {
-  const unknown = words.filter((word) => !(SUITES as readonly string[]).includes(word));
-  if (unknown.length > 0) {
-    console.error(`no suite is called ${unknown.join(', ')}; there are: ${SUITES.join(', ')}`);
-    process.exit(2);
-  }
-  return words.length === 0 ? SUITES : SUITES.filter((name) => words.includes(name));
-}
-
-function show({ name, passed, failed, skipped, durationMs, busyShare, failures }: BatchResult): string {
-  const mark = failed === 0 ? 'ok  ' : 'FAIL';
-  const counts = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
-  const busy = `${Math.round(100 * busyShare)} % busy`;
-  const line = `  ${mark} ${name.padEnd(24)} ${durationText(durationMs).padStart(12)} ${busy.padStart(12)}   ${counts}`;
-  return [line, ...failures.map((failure) => `         ${failure}`)].join('\n');
-}
-
-async function runLane(lane: Lane, isAlone: boolean, provided: Promise<void>): Promise<BatchResult[]> {
+async function runAll({ suites, files }: Selection): Promise<BatchResult[]> {
+  await installPrerequisites(suites);
+  const provided = beginProvisions(suites);
   const results: BatchResult[] = [];
-  for (const batch of lane) {
-    // Downloads and the build of an image leave a core idle. The static checks need none of them, and use that core.
-    if (!batch.suites.includes('static')) await provided;
+  async function run(batch: Batch, isAlone: boolean): Promise<void> {
+    await provided(batch.suites);
     console.log(`\n══ ${batch.suites.join(', ')} ══`);
-    const result = await runBatch(batch, isAlone);
+    const paths = files.filter(({ suite }) => batch.suites.includes(suite)).map(({ path }) => path);
+    const result = await runBatch(batch, paths, isAlone);
     results.push(result);
-    console.log(show(result));
+    console.log(batchText(result));
+    // At once, so that a run which is interrupted later still leaves this to --failed.
+    remember(batch.suites.includes('static') ? ['static'] : paths, result);
+  }
+  for (const lanes of stagesOf(suites)) {
+    const runLane = async (lane: readonly Batch[]): Promise<void> => {
+      for (const batch of lane) await run(batch, lanes.length === 1);
+    };
+    await Promise.all(lanes.map(runLane));
   }
   return results;
 }
 
+function remember(paths: readonly string[], { failures, times }: BatchResult): void {
+  const isRed = (path: string): boolean => failures.some(({ file }) => file === path);
+  noteLastRuns(paths.map((path) => ({ ...times.find((time) => time.path === path), path, isRed: isRed(path) })));
+}
+
+function conclude(request: Request, results: readonly BatchResult[]): void {
+  const { passed, failed, skipped } = sumOf(results);
+  const times = results.flatMap((result) => result.times);
+  const existing = testFilesOf(SUITES).map(({ path }) => path);
+  if (request.keepTimes) keepAsUsual(times, existing);
+  if (times.length > 0) console.log(['', ...dearestFiles(times, 20), `  all times are in ${LAST_RUNS}`].join('\n'));
+  console.log(`\nin ${durationText(performance.now())}${skipped === 0 ? '' : `, ${skipped} skipped`}`);
+  for (const line of [...results.map(batchText), ...leftOutText(request.suites)]) console.log(line);
+  if (failed > 0) console.log("'npm test -- --failed' runs what was red again");
+  console.log(`${passed} passed, ${failed} failed`);
+  process.exitCode = failed === 0 && passed > 0 ? 0 : 1;
+}
+
+function selectionOf(request: Request): Selection {
+  try {
+    return select(request);
+  } catch (error) {
+    console.error(errorText(error));
+    process.exit(2);
+  }
+}
+
 endOnSignals();
-const started = performance.now();
-const suites = chosenSuites(process.argv.slice(2));
-console.log(`testing ${suites.join(', ')}`);
-
-await installPrerequisites(suites);
-const provided = makeProvisions(suites);
-
-const results: BatchResult[] = [];
-for (const lanes of stagesOf(suites))
-  results.push(...(await Promise.all(lanes.map((lane) => runLane(lane, lanes.length === 1, provided)))).flat());
-
-const sum = sumOf(results);
-console.log(`\nin ${durationText(performance.now() - started)}${sum.skipped === 0 ? '' : `, ${sum.skipped} skipped`}`);
-for (const result of results) console.log(show(result));
-console.log(`${sum.passed} passed, ${sum.failed} failed`);
-process.exitCode = sum.failed === 0 && sum.passed > 0 ? 0 : 1;
+// check-machine.mjs has refused unknown words already.
+const request = requestOf(process.argv.slice(2));
+const selection = selectionOf(request);
+for (const reason of selection.reasons) console.error(reason);
+if (request.list) {
+  for (const { path } of selection.files) console.log(path);
+} else if (selection.suites.length === 0) {
+  console.log('no test was run');
+} else {
+  console.log(`testing ${selection.suites.join(', ')}`);
+  conclude(request, await runAll(selection));
+}

@@ -1,12 +1,13 @@
 import { errorText } from '#core/base/error-text.ts';
 import { installPackages } from '../cluster/packages.ts';
 import { lacksOf, stopIfLacking } from './machine-needs.mjs';
-import type { SuiteName } from './suites.ts';
+import type { SuiteName } from './request.mjs';
 import { thisMachine } from './this-machine.mjs';
 
 /** Installs the Debian packages that the suites need and the machine lacks. Ends the test run if that does not help. */
 export async function installPrerequisites(suites: readonly SuiteName[]): Promise<void> {
-  const { packages } = lacksOf(suites, thisMachine());
+  const { packages, lacks } = lacksOf(suites, thisMachine());
+  stopIfLacking(lacks);
   if (packages.length === 0) return;
   await installPackages(packages).catch((error: unknown) => console.error(errorText(error)));
   const after = lacksOf(suites, thisMachine());

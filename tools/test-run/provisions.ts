@@ -1,64 +1,58 @@
-import { errorText } from '#core/base/error-text.ts';
-import { installAsynq } from '../bench/asynq-peer.ts';
-import { installBullMq } from '../bench/bullmq-peer.ts';
-import { controlPlaneBinary } from '../cluster/binary.ts';
-import { provideCelery } from '../../test/support/celery.ts';
-import { dockerAnswers } from '../../test/support/docker-engine.ts';
-import { provideFlower } from '../../test/support/flower.ts';
-import { provideObjectStore } from '../../test/support/object-store.ts';
-import { providePostgres } from '../../test/support/postgres.ts';
-import { provideRabbitServers } from '../../test/support/rabbitmq-program.ts';
-import { provideRedisImage } from '../../test/support/redis-container.ts';
-import { provideRedisServers } from '../../test/support/redis-servers.ts';
-import { buildCeleryImage } from '../demo/celery-app.ts';
-import { durationText } from '../../scripts/command.ts';
-import type { SuiteName } from './suites.ts';
+import { join } from 'node:path';
+import { runByLines } from '../../scripts/command.ts';
+import type { SuiteName } from './request.mjs';
 
-type Provision = {
-  readonly what: string;
-  readonly neededBy: readonly SuiteName[];
-  readonly provide: () => Promise<unknown>;
-};
-
-const provisions: readonly Provision[] = [
-  {
-    what: "the cluster's binary",
-    neededBy: ['conformance', 'integration', 'cluster'],
-    provide: controlPlaneBinary,
-  },
-  {
-    what: "Redis's image in the Docker engine",
-    neededBy: ['conformance', 'integration'],
-    provide: async () => (await dockerAnswers()) && provideRedisImage(),
-  },
-  { what: 'an older and a newer Redis, and Valkey', neededBy: ['conformance'], provide: provideRedisServers },
-  { what: 'an older and a newer RabbitMQ', neededBy: ['conformance', 'integration'], provide: provideRabbitServers },
-  {
-    what: "a server of S3's protocol",
-    neededBy: ['conformance', 'integration', 'cluster'],
-    provide: provideObjectStore,
-  },
-  { what: 'a PostgreSQL', neededBy: ['conformance', 'integration'], provide: providePostgres },
-  { what: 'the image of the Celery app in examples/', neededBy: ['cluster'], provide: buildCeleryImage },
-  { what: "Celery's releases", neededBy: ['integration'], provide: provideCelery },
-  { what: 'asynq, for the benchmark', neededBy: ['integration'], provide: installAsynq },
-  { what: 'BullMQ, for the benchmark', neededBy: ['integration'], provide: installBullMq },
-  { what: 'Flower', neededBy: ['integration'], provide: provideFlower },
-];
+const withServers: readonly SuiteName[] = ['servers', 'integration'];
 
 /**
- * Prepares builds and downloads that take minutes. Otherwise the first test that needs them would make them, and exceed
- * its time limit. If one fails, the tests that need it report that.
+ * Builds and downloads that take minutes. Otherwise the first test that needs one would make it, and exceed its time
+ * limit. `provide.ts` knows how each is made. Those of one list are made in turn, and the lists side by side: the first
+ * computes, and the second mostly waits for the network.
  */
-export async function makeProvisions(suites: readonly SuiteName[]): Promise<void> {
-  for (const { what, neededBy, provide } of provisions) {
-    if (!neededBy.some((name) => suites.includes(name))) continue;
-    const started = performance.now();
-    try {
-      await provide();
-      console.log(`ready after ${durationText(performance.now() - started)}: ${what}`);
-    } catch (error) {
-      console.error(`cannot make ${what}: ${errorText(error)}`);
-    }
-  }
+const LISTS = [
+  [
+    { name: 'Kubernetes', neededBy: [...withServers, 'cluster'] },
+    { name: 'asynq', neededBy: ['integration'] },
+  ],
+  [
+    { name: 'the newest Celery', neededBy: ['golden', 'end-to-end'] },
+    { name: 'other readers of cron lines', neededBy: ['golden'] },
+    { name: "Redis's image", neededBy: ['conformance', 'integration'] },
+    { name: "a server of S3's protocol", neededBy: [...withServers, 'cluster'] },
+    { name: 'the image of the Celery app', neededBy: ['cluster'] },
+    { name: 'other releases of Redis, and Valkey', neededBy: ['servers'] },
+    { name: 'RabbitMQ', neededBy: withServers },
+    { name: 'PostgreSQL', neededBy: withServers },
+    { name: 'all releases of Celery', neededBy: ['integration'] },
+    { name: 'BullMQ', neededBy: ['integration'] },
+    { name: 'Flower', neededBy: ['integration'] },
+  ],
+] as const;
+
+export type ProvisionName = (typeof LISTS)[number][number]['name'];
+
+type Provision = { readonly name: ProvisionName; readonly neededBy: readonly SuiteName[] };
+
+/**
+ * Begins to make what these suites need. The function that it returns waits for what some of them need. If a provision
+ * fails, the tests that need it report that.
+ */
+export function beginProvisions(
+  suites: readonly SuiteName[],
+  provide: (name: ProvisionName) => Promise<unknown> = inOwnProcess,
+): (some: readonly SuiteName[]) => Promise<unknown> {
+  const isFor = ({ neededBy }: Provision, some: readonly SuiteName[]): boolean =>
+    neededBy.some((name) => some.includes(name));
+  const begun = LISTS.flatMap((list: readonly Provision[]) => {
+    let last: Promise<unknown> = Promise.resolve();
+    return list
+      .filter((provision) => isFor(provision, suites))
+      .map((provision) => ({ provision, made: (last = last.then(() => provide(provision.name))) }));
+  });
+  return (some) => Promise.all(begun.filter(({ provision }) => isFor(provision, some)).map(({ made }) => made));
+}
+
+/** Installers block their process, which here would hold back the output of the tests that run meanwhile. */
+function inOwnProcess(name: ProvisionName): Promise<unknown> {
+  return runByLines({ name, argv: ['node', join(import.meta.dirname, 'provide.ts'), name] });
 }

@@ -3,22 +3,23 @@ import { cpus, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { runChecks, staticChecks } from '../checks/checks.ts';
 import { ROOT, runAloud, runByLines } from '../../scripts/command.ts';
-import type { Batch } from './suites.ts';
-import { failuresOf, tallyOf, type Tally, type VitestReport } from './tally.ts';
+import { TIMES_FILE, type FileTime } from './file-times.ts';
+import type { Batch } from './lanes.ts';
+import { failuresOf, tallyOf, type Failure, type Tally, type VitestReport } from './tally.ts';
 
 export type BatchResult = Tally & {
   readonly name: string;
   readonly durationMs: number;
   /** The share of the machine's cores that worked meanwhile. Near 1, only less work makes the run shorter. */
   readonly busyShare: number;
-  /** The names of what failed. */
-  readonly failures: readonly string[];
+  readonly failures: readonly Failure[];
+  readonly times: readonly FileTime[];
 };
 
-/** Runs the suites of a batch, showing their output as it comes. `isAlone`: nothing else writes meanwhile. */
-export async function runBatch(batch: Batch, isAlone: boolean): Promise<BatchResult> {
+/** Runs these files of a batch, showing their output as it comes. `isAlone`: nothing else writes meanwhile. */
+export async function runBatch(batch: Batch, files: readonly string[], isAlone: boolean): Promise<BatchResult> {
   const [started, idleBefore] = [performance.now(), idleMs()];
-  const result = batch.suites.includes('static') ? await runStatic() : await runVitest(batch, isAlone);
+  const result = batch.suites.includes('static') ? await runStatic() : await runVitest(batch, files, isAlone);
   const durationMs = performance.now() - started;
   return { ...result, name: batch.suites.join(', '), durationMs, busyShare: 1 - (idleMs() - idleBefore) / durationMs };
 }
@@ -34,31 +35,38 @@ type Counted = Omit<BatchResult, 'name' | 'durationMs' | 'busyShare'>;
 /** Every static check counts as one test. */
 async function runStatic(): Promise<Counted> {
   const outcomes = await runChecks(staticChecks);
-  const failures = outcomes.filter(({ code }) => code !== 0).map(({ name }) => name);
-  return { passed: outcomes.length - failures.length, failed: failures.length, skipped: 0, failures };
+  const failures = outcomes.filter(({ code }) => code !== 0).map(({ name }) => ({ file: 'static', test: name }));
+  return { passed: outcomes.length - failures.length, failed: failures.length, skipped: 0, failures, times: [] };
 }
 
-async function runVitest({ suites, filesAtOnce }: Batch, isAlone: boolean): Promise<Counted> {
+async function runVitest({ suites, filesAtOnce }: Batch, files: readonly string[], isAlone: boolean): Promise<Counted> {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-test-'));
-  const reportFile = join(folder, 'report.json');
+  const [reportFile, timesFile] = [join(folder, 'report.json'), join(folder, 'times.jsonl')];
+  const paths = files.map((file) => join(ROOT, file));
   try {
     const { code } = await (isAlone ? runAloud : runByLines)({
       name: 'vitest',
       // More memory saves API servers, kubectl and helm a quarter of their processor time, and a single thread a fifth.
-      env: { GOGC: '400', GOMAXPROCS: '1' },
+      env: { GOGC: '400', GOMAXPROCS: '1', [TIMES_FILE]: timesFile },
       argv: [
         'node',
         join(ROOT, 'node_modules', '.bin', 'vitest'),
         'run',
+        ...paths,
         ...suites.map((name) => `--project=${name}`),
         `--maxWorkers=${filesAtOnce}`,
         ...['--reporter=default', '--reporter=json', `--outputFile.json=${reportFile}`],
       ],
     });
-    const report = existsSync(reportFile) ? (JSON.parse(readFileSync(reportFile, 'utf8')) as VitestReport) : undefined;
-    const failures = failuresOf(report).map(({ file, test }) => `${relative(ROOT, file)}: ${test}`);
-    return { ...tallyOf(report, code), failures };
+    const [report] = jsonLines<VitestReport>(reportFile);
+    const failures = failuresOf(report, code, paths).map(({ file, test }) => ({ file: relative(ROOT, file), test }));
+    return { ...tallyOf(report, code, paths), failures, times: jsonLines<FileTime>(timesFile) };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+function jsonLines<Value>(file: string): Value[] {
+  const lines = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
+  return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as Value);
 }

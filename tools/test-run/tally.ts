@@ -1,6 +1,8 @@
 /** The counts of a test run. `failed` is never 0 when something went wrong, even outside a test. */
 export type Tally = { readonly passed: number; readonly failed: number; readonly skipped: number };
 
+export type Failure = { readonly file: string; readonly test: string };
+
 /** The part of vitest's JSON report that is read here. */
 export type VitestReport = {
   readonly numPassedTests: number;
@@ -16,12 +18,12 @@ export type VitestReport = {
 };
 
 /**
- * Counts the tests of a suite from vitest's report and exit code. A file that fails without a failed test counts as one
- * failure: it did not load, or a hook threw. So does a run without a report, or one that fails for any other reason.
+ * Counts the tests of these files from vitest's report and exit code. A file that fails without a failed test counts as
+ * one failure: it did not load, or a hook threw. So does one that did not run, and a run that fails for any other reason.
  */
-export function tallyOf(report: VitestReport | undefined, exitCode: number): Tally {
+export function tallyOf(report: VitestReport | undefined, exitCode: number, files: readonly string[]): Tally {
   if (report === undefined) return { passed: 0, failed: 1, skipped: 0 };
-  const failed = report.numFailedTests + report.testResults.filter(isBroken).length;
+  const failed = report.numFailedTests + report.testResults.filter(isBroken).length + notRun(report, files).length;
   return {
     passed: report.numPassedTests,
     failed: failed === 0 && exitCode !== 0 ? 1 : failed,
@@ -29,13 +31,20 @@ export function tallyOf(report: VitestReport | undefined, exitCode: number): Tal
   };
 }
 
-/** Each failed test, and each file that failed without one. */
-export function failuresOf(report: VitestReport | undefined): { readonly file: string; readonly test: string }[] {
-  return (report?.testResults ?? []).flatMap((result) => {
+/** Each failed test, and each file that failed without one. If the run failed and no file did, any may be the cause. */
+export function failuresOf(report: VitestReport | undefined, exitCode: number, files: readonly string[]): Failure[] {
+  const failures = (report?.testResults ?? []).flatMap((result) => {
     if (isBroken(result)) return [{ file: result.name, test: 'it did not load, or a hook failed' }];
     const failed = result.assertionResults.filter(({ status }) => status === 'failed');
     return failed.map(({ fullName }) => ({ file: result.name, test: fullName }));
   });
+  failures.push(...notRun(report, files).map((file) => ({ file, test: 'it did not run' })));
+  if (failures.length > 0 || exitCode === 0) return failures;
+  return files.map((file) => ({ file, test: 'Vitest failed outside of the tests, as it says above' }));
+}
+
+function notRun(report: VitestReport | undefined, files: readonly string[]): readonly string[] {
+  return files.filter((file) => report?.testResults.some(({ name }) => name === file) !== true);
 }
 
 function isBroken({ status, assertionResults }: VitestReport['testResults'][number]): boolean {

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
@@ -8,6 +7,7 @@ import type { CanvasRun } from '#core/queue-contents/show-canvas-run.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { bundlePage } from '../../../scripts/page-bundle.ts';
+import { builtOnce } from '../../support/built-once.ts';
 import { tokenIn } from '../../../tools/cluster/service-account.ts';
 import { openDashboardPage, startBrowser } from '../../support/dashboard-page.ts';
 import { startTestDashboard } from '../../support/dashboard.ts';
@@ -187,8 +187,7 @@ describe('kubectl arpeggio', () => {
 });
 
 test('the dashboard lists a run without a Workflow, draws it, cancels and retries it, and asks for its Workflow', async () => {
-  const pageFolder = join(lab.cluster.folder, 'page');
-  await bundlePage(pageFolder);
+  const pageFolder = await builtOnce('page', bundlePage);
   const [dashboard, browser] = await Promise.all([startTestDashboard(lab.cluster, pageFolder), startBrowser()]);
   onTestFinished(async () => {
     await browser.close();

@@ -9,6 +9,7 @@ import { addPastRun } from '#io/history/redis/redis-history.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import { bundlePage } from '../../../scripts/page-bundle.ts';
+import { builtOnce } from '../../support/built-once.ts';
 import { tokenIn } from '../../../tools/cluster/service-account.ts';
 import { openDashboardPage, startBrowser } from '../../support/dashboard-page.ts';
 import { startTestDashboard, type TestDashboard } from '../../support/dashboard.ts';
@@ -63,8 +64,7 @@ export async function startPageLab(dataApiAddress = '127.7.1.9'): Promise<PageLa
     queues: 'default',
     env: { ARPEGGIO_RESULTS_URL: redis.url, ARPEGGIO_POD_NAME: 'cpu-1' },
   });
-  const pageFolder = join(cluster.folder, 'page');
-  await bundlePage(pageFolder);
+  const pageFolder = await builtOnce('page', bundlePage);
   const dashboard = await startTestDashboard(cluster, pageFolder);
   const browser = await startBrowser();
   return {

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { lacksOf } from '../../../tools/test-run/machine-needs.mjs';
+import { requestOf } from '../../../tools/test-run/request.mjs';
 import type { Machine } from '../../../tools/test-run/this-machine.mjs';
 
 interface Change extends Partial<Machine> {
@@ -21,33 +22,36 @@ function machine({ without = [], says = {}, ...facts }: Change): Machine {
   return { platform: 'linux', env: {}, freeGigabytes: 50, hasKubernetes: false, has, ask, ...rights, ...facts };
 }
 
-test.each<[why: string, change: Change, suites: string[], lacks: RegExp[]]>([
-  ['has everything', {}, [], []],
-  ['is a Mac', { platform: 'darwin' }, [], [/^Linux \(for conformance, integration, cluster\): use/]],
-  ['has no root', { isRoot: false }, [], [/^root.*\(for cluster\)/, /port 443.*\(for integration\)/]],
+const all = ['--all'];
+
+test.each<[why: string, change: Change, words: string[], lacks: RegExp[]]>([
+  ['has everything', {}, all, []],
+  ['is a Mac', { platform: 'darwin' }, all, [/^Linux \(for servers, integration, cluster\): use/]],
+  [
+    'has no root, no Go, no micromamba and little disk, and runs npm test',
+    { isRoot: false, without: ['go', 'micromamba', 'docker', 'openssl'], freeGigabytes: 2 },
+    [],
+    [],
+  ],
+  ['has no root', { isRoot: false }, all, [/^root.*\(for cluster\)/, /port 443.*\(for integration\)/]],
   ['has no root, and lets anybody listen', { isRoot: false, firstOpenPort: 0 }, ['integration'], []],
-  ['is a container without cgroups', { hasCgroups: false }, [], [/cgroups.*privileged/]],
-  ['is a container without namespaces', { without: ['unshare'] }, [], [/namespaces.*privileged/]],
-  ['has neither Go nor micromamba', { without: ['go', 'micromamba'] }, [], [/^Go 1\..*go\.dev/, /^micromamba/]],
+  ['is a container without cgroups', { hasCgroups: false }, all, [/cgroups.*privileged/]],
+  ['is a container without namespaces', { without: ['unshare'] }, all, [/namespaces.*privileged/]],
+  ['has neither Go nor micromamba', { without: ['go', 'micromamba'] }, all, [/^Go 1\..*go\.dev/, /^micromamba/]],
   ['has neither, and runs suites without servers', { without: ['go', 'micromamba'] }, ['unit', 'simulation'], []],
   ['has an old Go', { says: { go: 'go1.22.3\nlocal' } }, ['cluster'], [/^Go .* or newer \(for cluster\)/]],
-  ['has an old Go that fetches a newer one', { says: { go: 'go1.22.3\nauto' } }, [], []],
-  ['has a Go too old for that', { says: { go: 'go1.19.8' } }, [], [/^Go /]],
-  ['has an old Python', { says: { python3: 'Python 3.9.2' } }, [], [/^Python 3\.11 or newer/]],
-  [
-    'lacks a package and root',
-    { without: ['redis-server'], isRoot: false },
-    ['golden'],
-    [/sudo apt-get install redis/],
-  ],
-  ['lacks a package and apt', { without: ['promtool', 'apt-get'] }, [], [/^promtool.*on Debian it is prometheus/]],
-  ['has no Docker engine', { without: ['docker'] }, [], []],
-  ['promises one', { without: ['docker'], env: { ARPEGGIO_TEST_DOCKER: 'required' } }, [], [/^a Docker engine/]],
-  ['has little disk', { freeGigabytes: 5 }, [], [/GB of free disk/]],
-  ['has little disk, and has built Kubernetes', { freeGigabytes: 5, hasKubernetes: true }, [], []],
-])('a machine that %s is told exactly what it lacks', (_why, change, suites, lacks) => {
+  ['has an old Go that fetches a newer one', { says: { go: 'go1.22.3\nauto' } }, all, []],
+  ['has a Go too old for that', { says: { go: 'go1.19.8' } }, all, [/^Go /]],
+  ['has an old Python', { says: { python3: 'Python 3.9.2' } }, all, [/^Python 3\.11 or newer/]],
+  ['lacks a package and root', { without: ['redis-server'], isRoot: false }, [], [/sudo apt-get install redis/]],
+  ['lacks a package and apt', { without: ['promtool', 'apt-get'] }, all, [/^promtool.*on Debian it is prometheus/]],
+  ['has no Docker engine', { without: ['docker'] }, all, []],
+  ['promises one', { without: ['docker'], env: { ARPEGGIO_TEST_DOCKER: 'required' } }, all, [/^a Docker engine/]],
+  ['has little disk', { freeGigabytes: 5 }, all, [/GB of free disk/]],
+  ['has little disk, and has built Kubernetes', { freeGigabytes: 5, hasKubernetes: true }, all, []],
+])('a machine that %s is told exactly what it lacks', (_why, change, words, lacks) => {
   const told = lacks.map((lack) => expect.stringMatching(lack) as string);
-  expect(lacksOf(suites, machine(change))).toEqual({ packages: [], lacks: told });
+  expect(lacksOf(requestOf(words).suites, machine(change))).toEqual({ packages: [], lacks: told });
 });
 
 test('what apt can install for root is installed, and is no lack', () => {
@@ -66,9 +70,9 @@ test('in a new clone, npm test names all that is lacking before it installs anyt
     scripts: { test: string };
   };
   const options = { cwd: clone, env: { PATH: join(clone, 'bin') }, encoding: 'utf8' } as const;
-  const { status, stdout, stderr } = spawnSync('/bin/sh', ['-c', `${scripts.test} conformance`], options);
+  const { status, stdout, stderr } = spawnSync('/bin/sh', ['-c', `${scripts.test} servers`], options);
   expect({ status, stderr }).toEqual({ status: 1, stderr: '' });
-  for (const lack of ['Go 1.', 'micromamba (for conformance)', 'redis-server (for conformance)', 'Python 3 with venv'])
+  for (const lack of ['Go 1.', 'micromamba (for servers)', 'redis-server (for servers)', 'Python 3 with venv'])
     expect(stdout).toContain(`  - ${lack}`);
   expect(stdout).toMatch(/\n0 passed, \d+ failed\n$/);
 });

@@ -25,16 +25,28 @@ describe('the tally of a suite', () => {
     { why: 'counts a run without report as failed', report: undefined, code: 0, want: [0, 1, 0] },
     { why: 'does not hide what was skipped', report: report(['pending', 'todo']), code: 0, want: [0, 0, 2] },
   ])('$why', ({ report: seen, code, want }) => {
-    const { passed, failed, skipped } = tallyOf(seen, code);
+    const { passed, failed, skipped } = tallyOf(seen, code, []);
     expect([passed, failed, skipped]).toEqual(want);
   });
 
   test('names what failed', () => {
     const passed = { ...failedHook, status: 'passed' };
-    expect(failuresOf(report([], [failedTest, passed, failedHook]))).toEqual([
+    expect(failuresOf(report([], [failedTest, passed, failedHook]), 1, [])).toEqual([
       { file: 'a.test.ts', test: 'adds' },
       { file: 'c.test.ts', test: 'it did not load, or a hook failed' },
     ]);
+  });
+
+  test('a file that was to run and did not is a failure, even if Vitest is content', () => {
+    const seen = report(['passed'], [{ ...failedHook, status: 'passed' }]);
+    const files = ['c.test.ts', 'd.test.ts'];
+    expect(tallyOf(seen, 0, files)).toMatchObject({ passed: 1, failed: 1 });
+    expect(failuresOf(seen, 0, files)).toEqual([{ file: 'd.test.ts', test: 'it did not run' }]);
+  });
+
+  test('an error outside of all tests leaves every file for --failed', () => {
+    const seen = report(['passed'], [{ ...failedHook, status: 'passed' }]);
+    expect([0, 1].map((code) => failuresOf(seen, code, ['c.test.ts']).length)).toEqual([0, 1]);
   });
 
   test('sums', () => {

@@ -1,16 +1,4 @@
-/** The suites of `npm test`, from the fast to the slow. */
-export const SUITES = [
-  'static',
-  'unit',
-  'conformance',
-  'golden',
-  'scenarios',
-  'simulation',
-  'integration',
-  'cluster',
-] as const;
-
-export type SuiteName = (typeof SUITES)[number];
+import type { SuiteName } from './request.mjs';
 
 /** Suites that run in one call of Vitest. So no core waits for the last file of one before the next begins. */
 export type Batch = { readonly suites: readonly SuiteName[]; readonly filesAtOnce: number };
@@ -22,21 +10,22 @@ export type Lane = readonly Batch[];
 export type Stage = readonly Lane[];
 
 /**
- * In the first stage, what only computes uses the time in which the cluster waits. The fast suites, which find most
- * faults, come first in their lane. In the second, files wait for servers or clocks, so many of them run at once. Among
- * all their processes the simulation needs 50% more processor time.
+ * The first stage finds most faults, and has the machine to itself so that it finds them soon. In the second, what
+ * computes uses the time in which the clusters wait.
  */
 const STAGES: readonly Stage[] = [
+  [[{ suites: ['static'], filesAtOnce: 1 }], [{ suites: ['unit'], filesAtOnce: 2 }]],
   [
     [
-      { suites: ['static'], filesAtOnce: 1 },
-      { suites: ['unit', 'golden', 'scenarios'], filesAtOnce: 2 },
-      // Its files use the same two threads, which are fast only once V8 has compiled the engine in them.
+      { suites: ['golden', 'scenarios', 'conformance', 'end-to-end'], filesAtOnce: 3 },
+      // Its files use the same two threads, which are fast only once V8 has compiled the engine in them. Among the
+      // processes of the next batch it needs 50% more processor time.
       { suites: ['simulation'], filesAtOnce: 1 },
+      // These files wait for servers or clocks, so many of them run at once.
+      { suites: ['servers', 'integration'], filesAtOnce: 6 },
     ],
     [{ suites: ['cluster'], filesAtOnce: 1 }],
   ],
-  [[{ suites: ['conformance', 'integration'], filesAtOnce: 6 }]],
 ];
 
 /** The stages, with nothing in them but these suites. */

@@ -1,0 +1,113 @@
+import { execFileSync } from 'node:child_process';
+import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { ROOT } from '../../../scripts/command.ts';
+import { changesIn } from '../../../tools/test-run/changes.ts';
+import { noteLastRuns, readLastRuns } from '../../../tools/test-run/last-runs.ts';
+import { reachOf } from '../../../tools/test-run/reach.ts';
+import { SUITES } from '../../../tools/test-run/request.mjs';
+import { testFilesOf } from '../../../tools/test-run/test-files.ts';
+
+function newFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-changed-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+describe('a change reaches a test', () => {
+  const suite = 'integration';
+
+  test.each([
+    ['that imports it', "import { a } from '#core/a.ts';", 'core/a.ts', true],
+    ['through another file', "import { b } from '#worker/b.ts';", 'core/a.ts', true],
+    ['that loads it later', "await import('../../core/a.ts');", 'core/a.ts', true],
+    ['that starts it', "spawn('node', ['worker-image/b.ts']);", 'core/a.ts', true],
+    ['that names its folder', "join(REPOSITORY, 'charts', 'x');", 'charts/x/values.yaml', true],
+    ['that reads it', "new URL('../../docs/page.md', import.meta.url);", 'docs/page.md', true],
+    ['that reads some file of its folder', 'read(`docs/${name}.md`);', 'docs/page.md', true],
+    ['but not one that takes only its types', "import type {\n  A,\n} from '#core/a.ts';", 'core/a.ts', false],
+    ['nor one that mentions it in a comment', "// See 'core/a.ts'.", 'core/a.ts', false],
+    ['nor one that reads no page', '', 'docs/page.md', false],
+    ['if nothing tells who uses it', '', 'charts/x/values.yaml', true],
+    ['if it sets up all tests', '', 'test/support/setup.ts', true],
+    ['if it says which packages there are', '', 'package-lock.json', true],
+  ])('%s', (_why, source, changed, isReached) => {
+    const texts: Record<string, string> = {
+      'test/integration/it.test.ts': source,
+      'worker-image/b.ts': "export { a as b } from '#core/a.ts';",
+      'vitest.config.ts': "setupFiles: ['test/support/setup.ts']",
+    };
+    const sources = { paths: [...Object.keys(texts), changed], read: (path: string) => texts[path] ?? '' };
+    const { tests } = reachOf([{ path: 'test/integration/it.test.ts', suite }], sources)([changed]);
+    expect(tests.length === 1).toBe(isReached);
+  });
+});
+
+describe('in this repository', () => {
+  const all = globSync('**/*', { cwd: ROOT, exclude: ['**/node_modules', 'dist'] });
+  const paths = all.filter((path) => statSync(join(ROOT, path)).isFile());
+  const reach = reachOf(testFilesOf(SUITES), { paths, read: (path) => readFileSync(join(ROOT, path), 'utf8') });
+
+  test.each([
+    ['python/arpeggio_launcher/celery_replacements.py', 'integration/celery-launcher', 'conformance/run-store'],
+    ['python/arpeggio_celery/__init__.py', 'integration/celery-package', 'conformance/run-store'],
+    ['worker-image/tasks/task-thread.ts', 'end-to-end/both-runtimes', 'conformance/run-store'],
+    ['charts/arpeggio/values.yaml', 'integration/workflow', 'end-to-end/both-runtimes'],
+    ['operator/main.ts', 'cluster/real-pods', 'integration/celery-launcher'],
+    ['cli/kubectl/main.ts', 'integration/kubectl-plugin', 'integration/workflow'],
+    ['dashboard/page/main.tsx', 'integration/dashboard-page/steering', 'integration/workflow'],
+    ['docs/connections.md', 'integration/celery-client-settings', 'integration/workflow'],
+    ['tools/cluster/controlplane/main.go', 'servers/kube-real', 'conformance/run-store'],
+  ])('%s reaches %s and not %s', (changed, reached, other) => {
+    const { tests, unknown } = reach([changed]);
+    const has = (name: string): boolean => tests.some(({ path }) => path === `test/${name}.test.ts`);
+    expect([unknown, has(reached), has(other)]).toEqual([[], true, false]);
+  });
+});
+
+test('the changes of a branch are its commits, its edits, and its new and deleted files', () => {
+  const clone = newFolder();
+  const git = (...args: string[]) =>
+    execFileSync(
+      'git',
+      ['-c', 'user.name=t', '-c', 'user.email=t@example.org', '-c', 'commit.gpgsign=false', ...args],
+      {
+        cwd: clone,
+        stdio: 'pipe',
+      },
+    );
+  const commit = (...names: string[]): void => {
+    for (const name of names) writeFileSync(join(clone, name), name);
+    git('add', '.');
+    git('commit', '-m', 'add');
+  };
+  git('init', '--initial-branch=main');
+  commit('same', 'edited', 'deleted');
+  git('branch', 'work');
+  commit('later on main');
+  git('checkout', 'work');
+  commit('committed');
+  for (const name of ['edited', 'nëw']) writeFileSync(join(clone, name), 'new');
+  rmSync(join(clone, 'deleted'));
+  expect(changesIn(clone, undefined)).toMatchObject({
+    since: 'main',
+    paths: ['committed', 'deleted', 'edited', 'nëw'],
+  });
+  expect(changesIn(clone, 'HEAD').paths).toEqual(['deleted', 'edited', 'nëw']);
+  expect(() => changesIn(clone, 'mian')).toThrow('git finds no commit mian');
+});
+
+test('a file stays red until it has passed', () => {
+  const file = join(newFolder(), 'cache', 'runs.json');
+  noteLastRuns(
+    ['a', 'b'].map((path) => ({ path, isRed: true })),
+    file,
+  );
+  noteLastRuns(
+    ['b', 'c'].map((path) => ({ path, isRed: false })),
+    file,
+  );
+  expect(readLastRuns(file).filter(({ isRed }) => isRed)).toEqual([{ path: 'a', isRed: true }]);
+});

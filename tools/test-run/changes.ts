@@ -1,0 +1,31 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Sources } from './reach.ts';
+
+export interface Changes {
+  /** The commit with which the files were compared, as it was asked for or found. */
+  readonly since: string;
+  readonly paths: readonly string[];
+  readonly sources: Sources;
+}
+
+/** What differs, committed or not, from the commit at which this clone's branch left `given`, its upstream or `main`. */
+export function changesIn(clone: string, given: string | undefined): Changes {
+  const git = (...args: readonly string[]): string[] | undefined => {
+    const { status, stdout } = spawnSync('git', args, { cwd: clone, encoding: 'utf8', maxBuffer: 2 ** 26 });
+    return status === 0 ? stdout.split(/[\0\n]/).filter((line) => line !== '') : undefined;
+  };
+  const candidates = given === undefined ? ['@{upstream}', 'main', 'origin/main', 'HEAD'] : [given];
+  const [found] = candidates.flatMap((since) => {
+    const [commit] = git('merge-base', '--end-of-options', since, 'HEAD') ?? [];
+    return commit === undefined ? [] : [{ since, commit }];
+  });
+  if (found === undefined)
+    throw new Error(`git finds no commit ${given ?? 'HEAD'} here; name one, as in --changed=HEAD~3, or use --all`);
+  const untracked = git('ls-files', '-z', '--others', '--exclude-standard') ?? [];
+  const paths = [...(git('diff', '-z', '--name-only', '--no-renames', found.commit) ?? []), ...untracked];
+  const read = (path: string): string => (existsSync(join(clone, path)) ? readFileSync(join(clone, path), 'utf8') : '');
+  const sources = { paths: [...new Set([...(git('ls-files', '-z') ?? []), ...paths])], read };
+  return { since: found.since, paths, sources };
+}

@@ -1,0 +1,43 @@
+import { setPriority } from 'node:os';
+import { errorText } from '#core/base/error-text.ts';
+import { durationText, endOnSignals } from '../../scripts/command.ts';
+import type { ProvisionName } from './provisions.ts';
+
+/** A program: makes the provision that its argument names, unless the cache has it. */
+
+const celery = () => import('../../test/support/celery.ts');
+const pythonWith = async (requirements: readonly string[]): Promise<string> =>
+  (await import('../../test/support/python-venv.ts')).pythonWith(requirements);
+
+/** Each loads only its own modules: all of them together take seconds. */
+const makers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
+  Kubernetes: async () => (await import('../cluster/binary.ts')).controlPlaneBinary(),
+  asynq: async () => (await import('../bench/asynq-peer.ts')).installAsynq(),
+  'the newest Celery': async () => (await celery()).celeryPython({}),
+  'other readers of cron lines': async () => pythonWith((await celery()).cronLibraries),
+  "Redis's image": async () =>
+    (await (await import('../../test/support/docker-engine.ts')).dockerAnswers()) &&
+    (await import('../../test/support/redis-container.ts')).provideRedisImage(),
+  "a server of S3's protocol": async () => (await import('../../test/support/object-store.ts')).provideObjectStore(),
+  'the image of the Celery app': async () => (await import('../demo/celery-app.ts')).buildCeleryImage(),
+  'other releases of Redis, and Valkey': async () =>
+    (await import('../../test/support/redis-servers.ts')).provideRedisServers(),
+  RabbitMQ: async () => (await import('../../test/support/rabbitmq-program.ts')).provideRabbitServers(),
+  PostgreSQL: async () => (await import('../../test/support/postgres.ts')).providePostgres(),
+  'all releases of Celery': async () => (await celery()).provideCelery(),
+  BullMQ: async () => (await import('../bench/bullmq-peer.ts')).installBullMq(),
+  Flower: async () => (await import('../../test/support/flower.ts')).provideFlower(),
+};
+
+const WORTH_SAYING_MS = 5_000;
+
+endOnSignals();
+// Tests that can run already come first.
+setPriority(10);
+const name = process.argv[2] as ProvisionName;
+try {
+  await makers[name]();
+  if (performance.now() > WORTH_SAYING_MS) console.log(`ready after ${durationText(performance.now())}: ${name}`);
+} catch (error) {
+  console.error(`cannot make ${name}: ${errorText(error)}`);
+}

@@ -1,0 +1,80 @@
+import { posix } from 'node:path';
+import { pathsNamedIn } from './named-paths.ts';
+import type { TestFile } from './test-files.ts';
+
+/** The files of a repository, with those that a change has deleted. */
+export interface Sources {
+  readonly paths: readonly string[];
+  /** Empty for a file that is gone. */
+  read(path: string): string;
+}
+
+/** What a file uses without naming it. */
+const UNNAMED: Readonly<Record<string, readonly string[]>> = {
+  // They run the manual's commands in a copy of the repository.
+  'test/integration/install/documented-installs.ts': ['README.md', 'docs', 'cli/README.md', 'python/README.md'],
+  'test/integration/install/users-shell.ts': ['scripts', 'charts', 'crds', 'python', 'examples'],
+  'test/integration/install/install-images.test.ts': ['operator', 'worker-image', 'dashboard'],
+  'tools/cluster/images.ts': ['operator/Dockerfile', 'worker-image/Dockerfile', 'dashboard/Dockerfile'],
+};
+
+/** They take seconds, and some of them read every file. */
+const ALWAYS_RUN = 'unit';
+const CONFIGURATION = 'vitest.config.ts';
+const isSource = (path: string): boolean => /\.(?:tsx?|mts|[cm]js)$/.test(path);
+
+export interface Reached {
+  readonly tests: readonly TestFile[];
+  /** Changed paths of which nothing tells who uses them. Each of them selects every test. */
+  readonly unknown: readonly string[];
+}
+
+/** Tells the tests whose outcome changed paths can change: by imports, and by the programs and files that code names. */
+export function reachOf(tests: readonly TestFile[], sources: Sources): (changed: readonly string[]) => Reached {
+  const usersOf = usersByPath(sources);
+  const isUnknown = (path: string, users: ReadonlySet<string>): boolean => {
+    if (path.endsWith('.md')) return false;
+    if (!path.includes('/') || usersOf.get(path)?.includes(CONFIGURATION) === true) return true;
+    const isUsed = tests.some((test) => test.suite !== ALWAYS_RUN && users.has(test.path));
+    return !isUsed && !isSource(path) && !isOfUnitTests(path);
+  };
+  return (changed) => {
+    const reaches = changed.map((path) => ({ path, users: allUsers(path, usersOf) }));
+    const unknown = reaches.filter(({ path, users }) => isUnknown(path, users)).map(({ path }) => path);
+    const isReached = ({ path, suite }: TestFile): boolean =>
+      unknown.length > 0 || suite === ALWAYS_RUN || reaches.some(({ users }) => users.has(path));
+    return { tests: tests.filter(isReached), unknown };
+  };
+}
+
+function isOfUnitTests(path: string): boolean {
+  return /^(?:test\/unit|tools\/test-run|\.ci)\//.test(path);
+}
+
+/** For each file, the source files that name it or a folder above it. */
+function usersByPath(sources: Sources): ReadonlyMap<string, readonly string[]> {
+  const below = Map.groupBy(
+    sources.paths.flatMap((path) => [path, ...foldersAbove(path)].map((named) => ({ named, path }))),
+    ({ named }) => named,
+  );
+  const uses = sources.paths.filter(isSource).flatMap((user) => {
+    const named = [...pathsNamedIn(user, sources.read(user)), ...(UNNAMED[user] ?? [])];
+    return named.flatMap((each) => below.get(each) ?? []).map(({ path }) => ({ path, user }));
+  });
+  const byPath = Map.groupBy(uses, ({ path }) => path);
+  return new Map([...byPath].map(([path, all]) => [path, all.map(({ user }) => user)]));
+}
+
+function foldersAbove(path: string): string[] {
+  const folder = posix.dirname(path);
+  return folder === '.' ? [] : [folder, ...foldersAbove(folder)];
+}
+
+/** The path itself, its users, their users, and so on. Nothing runs a test file but Vitest, whoever names it. */
+function allUsers(path: string, usersOf: ReadonlyMap<string, readonly string[]>): ReadonlySet<string> {
+  const found = new Set([path]);
+  for (const each of found) {
+    if (!each.endsWith('.test.ts')) for (const user of usersOf.get(each) ?? []) found.add(user);
+  }
+  return found;
+}

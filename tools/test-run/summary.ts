@@ -1,0 +1,24 @@
+import { durationText } from '../../scripts/command.ts';
+import { OTHER_SUITES, SUITES, type SuiteName } from './request.mjs';
+import type { BatchResult } from './run-batch.ts';
+
+/** A line for the batch, and one for each failure. Many files that failed in the same way have one line together. */
+export function batchText({ name, passed, failed, skipped, durationMs, busyShare, failures }: BatchResult): string {
+  const mark = failed === 0 ? 'ok  ' : 'FAIL';
+  const counts = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
+  const busy = `${Math.round(100 * busyShare)} % busy`;
+  const line = `  ${mark} ${name.padEnd(42)} ${durationText(durationMs).padStart(12)} ${busy.padStart(10)}   ${counts}`;
+  const said = [...Map.groupBy(failures, ({ test }) => test)].flatMap(([test, all]) =>
+    all.length > 10 ? [`${all.length} files: ${test}`] : all.map(({ file }) => `${file}: ${test}`),
+  );
+  return [line, ...said.map((text) => `         ${text}`)].join('\n');
+}
+
+/** Which suites a run of these has left out, and the command that runs them. */
+export function leftOutText(suites: readonly SuiteName[]): string[] {
+  const left = SUITES.filter((name) => !suites.includes(name));
+  if (left.length === 0) return [];
+  const words = left.join(' ') === OTHER_SUITES.join(' ') ? '--rest' : left.join(' ');
+  const needs = left.some((name) => OTHER_SUITES.includes(name)) ? ' (with Go, micromamba and root)' : '';
+  return [`left out: ${left.join(', ')}. 'npm test -- ${words}' runs them${needs}, and 'npm test -- --all' everything`];
+}
