@@ -74,9 +74,9 @@ module.exports = {
     ),
     rule(
       'controllers-stand-on-top',
-      { path: '^operator/(conditions|connections|depths|desired|engines|lost-workers|observed|runs)/' },
-      { path: '^operator/controllers/' },
-      'Controllers stand on what is observed, asked and driven, not the other way about.',
+      { path: '^operator/(conditions|connections|depths|desired|engines|observed|runs)/' },
+      { path: '^operator/(controllers|maintenance)/' },
+      'Controllers and jobs stand on what is observed, asked and driven, not the other way about.',
     ),
     rule(
       'operator-knows-no-broker',

@@ -1,34 +1,37 @@
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
-import { processTimers } from '#io/process-timers.ts';
-import { foldRecords } from './attempts/fold-records.ts';
+import { ConnectionBoard } from './connections/connection-board.ts';
 import { mayShareIn } from './connections/connection-claims.ts';
 import { ConnectionRegistry } from './connections/connection-registry.ts';
 import { runController, type ControllerLoop } from './control/controller.ts';
 import type { ControllerDeps, ControllerSetup } from './controllers/controller-deps.ts';
 import { openCosts } from './cost/open-costs.ts';
-import { RememberedQueues } from './depths/remembered-queues.ts';
-import { openHistory } from './history/open-history.ts';
+import { Depths } from './depths/depths.ts';
+import { LiveCapacity } from './depths/live-capacity.ts';
+import { StalledQueues } from './depths/stalled-queues.ts';
+import { EngineRegistry } from './engines/engine-registry.ts';
+import { RunHistory } from './history/run-history.ts';
+import type { JobDeps } from './maintenance/job.ts';
+import { jobs } from './maintenance/jobs.ts';
+import { RememberedQueues } from './maintenance/remembered-queues.ts';
+import { runJobs } from './maintenance/run-jobs.ts';
 import { ObjectlessRuns } from './objectless/objectless-runs.ts';
 import { storeOnRedis } from './objectless/store-on-redis.ts';
-import { namespaceDeletedAt } from './observed/going-namespace.ts';
-import { isNodeLost } from './observed/lost-node.ts';
+import { AskedPools } from './observed/asked-pools.ts';
+import { DeletedNamespaces } from './observed/deleted-namespaces.ts';
+import { aheadGroup } from './observed/object-groups.ts';
 import { queuesOf } from './observed/routed-queue.ts';
+import { StuckPools } from './observed/stuck-pools.ts';
 import { memoryShares, payloadsWithin } from './runs/memory/memory-shares.ts';
 import { RunsMemory } from './runs/memory/runs-memory.ts';
-import { dropOldDeadLetters } from './old-dead-letters.ts';
 import type { Share } from './shares/share.ts';
-import { openTermParts } from './term-parts.ts';
-import { recordTrends } from './trends/record-trends.ts';
-import { watchRegistration } from './unreachable-data-api.ts';
 
-export interface TermOptions extends Omit<
+export interface TermOptions extends Pick<
   ControllerDeps,
-  'connections' | 'depths' | 'stuckPools' | 'stalled' | 'engines'
+  'client' | 'reflectors' | 'share' | 'events' | 'log' | 'config' | 'nowMs' | 'timers' | 'ports' | 'telemetry' | 'term'
 > {
   /** Whether it is certain that no other operator leads in the namespaces of the share. */
   readonly isCertain: () => boolean;
-  readonly share: Share;
   /** Default: nobody collects traces. */
   readonly tracing?: Tracing | undefined;
   /** Called when the term has begun, and with `undefined` when it is over. */
@@ -46,55 +49,73 @@ export interface TermFacts {
 }
 
 /**
- * Runs one term as leader. Connections are opened when they are first needed, and controllers run until the term is
- * over. Nothing keeps running afterwards.
+ * Runs one term as leader. Connections are opened when they are first needed, and controllers and jobs run until the term
+ * is over. Nothing keeps running afterwards.
  */
 export async function runTerm(
-  { isCertain, onTerm, tracing, ...shared }: TermOptions,
+  options: TermOptions,
   setups: readonly ((deps: ControllerDeps) => ControllerSetup)[],
 ): Promise<void> {
-  const { client, config, log, reflectors, term, telemetry, share } = shared;
-  const connections = new ConnectionRegistry(
-    { client, allowedHosts: config.allowedHosts, mayShare: mayShareIn(config.sharedConnections), log, share },
-    (ref) => queuesOf(reflectors, ref).length > 0,
-  );
-  const shares = memoryShares(config.memoryBytes);
-  const payloadLimits = payloadsWithin(config.payloadLimits, shares);
-  const memory = new RunsMemory(shares);
-  const remembered = new RememberedQueues();
-  const isLeading = (): boolean => !term.aborted && isCertain();
-  const workflows = (): Workflow[] => [...reflectors.workflows.list(), ...objectless.list()];
-  const parts = openTermParts({
-    ...{ connections, reflectors, remembered, log, payloadLimits, memory, telemetry, tracing, isLeading, workflows },
-    ...{ defaultImage: config.workerImage, cacheConfig: config, isNodeLost },
-    namespaceDeletedAt: (namespace) => namespaceDeletedAt(client, namespace),
-  });
-  const objectless: ObjectlessRuns = new ObjectlessRuns({
-    ...{ ...shared, connections, isLeading, engines: parts.engines, timers: processTimers },
-    storeOn: (connection) => storeOnRedis(client, connection),
-  });
-  const history = openHistory({ client, connections, reflectors, config, log, nowMs: shared.nowMs }, term);
-  const costs = openCosts({ ...shared, objectless, depths: parts.depths }, term);
+  const { log, reflectors, term, telemetry, share, timers, onTerm } = options;
+  const deps = openParts(options);
+  const { connections, engines, objectless } = deps;
+  runJobs(jobs, deps);
   const controllers = setups.map((make) => {
-    const setup = make({ ...shared, ...parts, ...costs, connections, history, objectless });
+    const setup = make(deps);
     const running = runController(setup.controller, {
-      ...{ concurrency: setup.concurrency, log, signal: term, telemetry, share },
+      ...{ concurrency: setup.concurrency, log, signal: term, telemetry, share, timers },
     });
     setup.wire(running);
     return { setup, running };
   });
   const loops = new Map(controllers.map(({ setup, running }) => [setup.controller.name, running]));
-  onTerm?.({ loops, workflows, share, connections });
-  void watchRegistration({ client, log }, term);
-  void dropOldDeadLetters({ connections, reflectors, log }, term);
-  void recordTrends({ connections, reflectors, log, nowMs: shared.nowMs }, term);
-  void foldRecords({ ...shared, ...config, ...costs, connections, depths: parts.depths }, term);
-  void remembered.keep({ ...shared, connections }, term);
+  onTerm?.({ loops, share, connections, workflows: () => [...reflectors.workflows.list(), ...objectless.list()] });
   if (!term.aborted) await new Promise((resolve) => term.addEventListener('abort', resolve, { once: true }));
   onTerm?.(undefined);
   objectless.close();
   await Promise.all(controllers.map(({ running }) => running.close()));
   await Promise.all(controllers.map(({ setup }) => setup.close()));
-  parts.close();
+  engines.close();
   connections.close();
+}
+
+/** What the controllers and jobs of one term share. */
+function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptions): JobDeps {
+  const { client, config, log, reflectors, term, share, timers } = shared;
+  const connections = new ConnectionRegistry(
+    { client, allowedHosts: config.allowedHosts, mayShare: mayShareIn(config.sharedConnections), log, share, timers },
+    (ref) => queuesOf(reflectors, ref).length > 0,
+  );
+  const [depths, shares] = [new Depths(), memoryShares(config.memoryBytes)];
+  const isLeading = (): boolean => !term.aborted && isCertain();
+  const capacity = new LiveCapacity({ reflectors, readingOf: (ref) => depths.get(ref), nowMs: () => timers.nowMs() });
+  const engines = new EngineRegistry({
+    ...{ ...shared, isLeading, tracing, cacheConfig: config },
+    ...{ payloadLimits: payloadsWithin(config.payloadLimits, shares), memory: new RunsMemory(shares) },
+    capacityOf: ({ ref }, queue) => capacity.capacityOf(ref, queue),
+    connectionOf: (ref) => {
+      const state = connections.get(ref);
+      return state.state === 'Ready' ? state.connection : undefined;
+    },
+  });
+  const objectless = new ObjectlessRuns({
+    ...{ ...shared, connections, isLeading, engines },
+    storeOn: (connection) => storeOnRedis(client, connection),
+  });
+  const history = new RunHistory({
+    ...{ ...shared, connections, bounds: config.history, areCopied: config.historyUrl !== undefined },
+    timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
+  });
+  return {
+    ...{ ...shared, connections, depths, engines, objectless, history },
+    ...openCosts({ ...shared, objectless, depths }, term),
+    stuckPools: new StuckPools(),
+    askedPools: new AskedPools(),
+    stalled: new StalledQueues(() => timers.nowMs()),
+    silent: new ConnectionBoard(),
+    deletedNamespaces: new DeletedNamespaces(),
+    brokerFacts: new ConnectionBoard(),
+    valueStoreTroubles: new ConnectionBoard(),
+    remembered: new RememberedQueues(),
+  };
 }

@@ -3,6 +3,7 @@ import { KubeClient } from '#io/kube/client.ts';
 import type { CredentialSource } from '#io/kube/credentials.ts';
 import { EventRecorder } from '#io/kube/event-recorder.ts';
 import { openHealthServer } from '#io/process/health.ts';
+import { processTimers } from '#io/process-timers.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { openTraces } from '#io/telemetry/open-traces.ts';
 import { PrometheusMetrics } from '#io/telemetry/prometheus.ts';
@@ -12,6 +13,7 @@ import { openReflectors } from './observed/reflectors.ts';
 import { runTerm, type TermFacts } from './leadership-term.ts';
 import { runLeading } from './leading.ts';
 import { openMetricsServer } from './metrics-server.ts';
+import { realPorts } from './term-ports.ts';
 
 export interface OperatorOptions {
   readonly kubeConfig: CredentialSource;
@@ -60,6 +62,7 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   const events = new EventRecorder({ client, instance: config.podName, log });
   const shared = {
     ...{ client, reflectors, events, log, config, nowMs, telemetry: metrics, tracing },
+    ...{ timers: processTimers, ports: realPorts },
     onTerm: (begun: typeof facts) => (facts = begun),
   };
   const leading = ready.then(() =>

@@ -4,12 +4,12 @@ const TRY_AGAIN_MS = 1_000;
 
 export interface DueTimerOptions {
   readonly timers: Pick<Timers, 'nowMs' | 'after'>;
-  /** Moves due messages to their queues. Resolves to the milliseconds until it has to be called again. */
+  /** Does what is due, such as moving messages to their queues. Resolves to the milliseconds until it has to be called again. */
   readonly release: () => Promise<number>;
   readonly onError: (error: unknown) => void;
 }
 
-/** Calls `release` whenever a message of the schedule is due, one call at a time. */
+/** Calls `release` whenever it is due, one call at a time. */
 export class DueTimer {
   readonly #options: DueTimerOptions;
   #atMs = Infinity;
@@ -30,6 +30,16 @@ export class DueTimer {
     this.#arm();
   }
 
+  /** Makes a call at once. If one is under way, or it was stopped, it does nothing. */
+  now(): void {
+    if (this.#isStopped || this.#running !== undefined) return;
+    this.#atMs = Infinity;
+    this.#running = this.#release().finally(() => {
+      this.#running = undefined;
+      this.#arm();
+    });
+  }
+
   /** Resolves when the call that is under way has ended. */
   async stop(): Promise<void> {
     this.#isStopped = true;
@@ -41,13 +51,7 @@ export class DueTimer {
     this.#cancel?.();
     if (this.#isStopped || this.#running !== undefined || this.#atMs === Infinity) return;
     const { timers } = this.#options;
-    this.#cancel = timers.after(Math.max(0, this.#atMs - timers.nowMs()), () => {
-      this.#atMs = Infinity;
-      this.#running = this.#release().finally(() => {
-        this.#running = undefined;
-        this.#arm();
-      });
-    });
+    this.#cancel = timers.after(Math.max(0, this.#atMs - timers.nowMs()), () => this.now());
   }
 
   async #release(): Promise<void> {

@@ -3,7 +3,7 @@ import { QueueWaits } from '#core/attempts/fold/queue-waits.ts';
 import { poolLabel } from '#core/resources/worker-labels.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { connectionKeyOf, type OpenConnection } from '../connections/connection-state.ts';
-import type { DepthChange, DepthPoller } from '../depths/depth-poller.ts';
+import type { DepthChange, Depths } from '../depths/depths.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { podUidGroup, type Reflectors } from '../observed/reflectors.ts';
 import { queuesOf, queuesOnWire } from '../observed/routed-queue.ts';
@@ -14,12 +14,12 @@ type Observed = Pick<Reflectors, 'pods' | 'taskQueues'>;
 /** What the operator sees of the pods and queues that notes name. */
 export class ObservedAttempts {
   readonly #reflectors: Observed;
-  readonly #depths: Pick<DepthPoller, 'get'>;
+  readonly #depths: Pick<Depths, 'get'>;
   /** By connection and by the queue's name on the wire. */
   readonly #waits = new Map<string, Map<string, QueueWaits>>();
   readonly close: () => void;
 
-  constructor(reflectors: Observed, depths: Pick<DepthPoller, 'get' | 'subscribe'>) {
+  constructor(reflectors: Observed, depths: Pick<Depths, 'get' | 'subscribe'>) {
     this.#reflectors = reflectors;
     this.#depths = depths;
     this.close = depths.subscribe((change) => this.#see(change));

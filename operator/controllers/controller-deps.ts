@@ -4,23 +4,24 @@ import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
 import type { Config } from '../config.ts';
-import type { ResultStore } from '#io/results/result-store.ts';
+import type { ConnectionBoard } from '../connections/connection-board.ts';
 import type { ConnectionRegistry } from '../connections/connection-registry.ts';
 import type { HeldPods } from '../cost/held-pods.ts';
 import type { RunCosts } from '../cost/run-costs.ts';
-import type { DepthPoller } from '../depths/depth-poller.ts';
-import type { SilentWorkers } from '../lost-workers/silent-workers.ts';
+import type { Depths } from '../depths/depths.ts';
+import type { BrokerFacts } from '../depths/broker-facts.ts';
 import type { StalledQueues } from '../depths/stalled-queues.ts';
-import type { UnwantedTasks } from '../depths/unwanted-tasks.ts';
 import type { RunHistory } from '../history/run-history.ts';
 import type { EngineRegistry } from '../engines/engine-registry.ts';
 import type { Controller, RunningController } from '../control/controller.ts';
-import type { OpenConnection } from '../connections/connection-state.ts';
 import type { ObjectlessRuns } from '../objectless/objectless-runs.ts';
 import type { AskedPools } from '../observed/asked-pools.ts';
+import type { DeletedNamespaces } from '../observed/deleted-namespaces.ts';
+import type { SilentWorker } from '../observed/silent-worker.ts';
 import type { StuckPools } from '../observed/stuck-pools.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import type { Share } from '../shares/share.ts';
+import type { TermPorts } from '../term-ports.ts';
 
 /**
  * The dependencies of every controller. They are made anew for each term as leader, so no state of an earlier term
@@ -29,10 +30,10 @@ import type { Share } from '../shares/share.ts';
 export interface ControllerDeps {
   readonly client: KubeClient;
   readonly reflectors: Reflectors;
-  /** The namespaces in which this operator works. Default: all. */
-  readonly share?: Share | undefined;
+  /** The namespaces in which this operator works. */
+  readonly share: Share;
   readonly connections: ConnectionRegistry;
-  readonly depths: DepthPoller;
+  readonly depths: Depths;
   /** Pools that cannot run their pods. */
   readonly stuckPools: StuckPools;
   /** Pools that start a pod so that canvases learn the routes of their app. */
@@ -40,9 +41,11 @@ export interface ControllerDeps {
   /** Queues with waiting messages that no worker takes. */
   readonly stalled: StalledQueues;
   /** Workers that have claimed messages and no longer renew their lease. */
-  readonly silent?: SilentWorkers;
-  /** Finds namespaces that are being deleted while tasks run there. */
-  readonly unwanted?: UnwantedTasks;
+  readonly silent: ConnectionBoard<readonly SilentWorker[]>;
+  readonly deletedNamespaces: DeletedNamespaces;
+  readonly brokerFacts: ConnectionBoard<BrokerFacts>;
+  /** Why the store for large values of a connection does not work. */
+  readonly valueStoreTroubles: ConnectionBoard<string>;
   /** The engines that drive the runs, one for each connection. */
   readonly engines: EngineRegistry;
   /** Keeps ended runs findable, and estimates when others will end. */
@@ -53,15 +56,13 @@ export interface ControllerDeps {
   readonly heldPods?: Pick<HeldPods, 'note'>;
   /** The live runs that have no Workflow object. Default: every run has one. */
   readonly objectless?: ObjectlessRuns;
-  /** Where the states of canvases are stored for their clients. Default: in the connection's Redis of results. */
-  readonly canvasResultsOn?: (connection: OpenConnection) => ResultStore;
+  readonly ports: TermPorts;
   readonly events: EventRecorder;
   readonly log: Log;
   readonly config: Config;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;
-  /** Default: the timers of the process. */
-  readonly timers?: Timers;
+  readonly timers: Timers;
   /** Default: nobody observes the operator. */
   readonly telemetry?: Telemetry | undefined;
   /** Aborts when the term as leader is over. Nothing may be written after that. */

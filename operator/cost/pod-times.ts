@@ -4,7 +4,7 @@ import { poolLabel } from '#core/resources/worker-labels.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import type { DepthChange, DepthPoller } from '../depths/depth-poller.ts';
+import type { DepthChange, Depths } from '../depths/depths.ts';
 import type { Pod } from '../observed/observed-objects.ts';
 import { heldSinceMs, holdsNode } from '../observed/pod-facts.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
@@ -36,7 +36,7 @@ export interface NamespacePods {
 
 export interface PodTimesDeps {
   readonly reflectors: Pick<Reflectors, 'pods' | 'workerPools' | 'taskQueues'>;
-  readonly depths: Pick<DepthPoller, 'subscribe'>;
+  readonly depths: Pick<Depths, 'subscribe'>;
   readonly heldPods: HeldPods;
   readonly nowMs: () => number;
 }

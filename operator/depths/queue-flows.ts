@@ -1,7 +1,7 @@
 import { defined } from '#core/base/defined.ts';
 import { noteFlow, ratesOf, waitsSince, type QueueFlow } from '#core/traffic/queue-flow.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
-import type { DepthPoller } from './depth-poller.ts';
+import type { Depths } from './depths.ts';
 import type { DepthReading } from './depth-reading.ts';
 
 /** A worker outside of WorkerPools takes tasks that nobody counts. It may have none at the time of a reading. */
@@ -10,7 +10,7 @@ const DOUBT_MS = 60_000;
 const MOST_SURPLUS_READINGS = 8;
 
 export interface QueueFlowsOptions {
-  readonly depths: Pick<DepthPoller, 'subscribe'>;
+  readonly depths: Pick<Depths, 'subscribe'>;
   /** How many workers of WorkerPools are online, by queue. */
   readonly workersOf: (ref: ConnectionRef, reading: DepthReading) => ReadonlyMap<string, number>;
   /** Milliseconds of any clock that only goes forward. */

@@ -1,5 +1,4 @@
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
-import type { DepthPoller } from './depth-poller.ts';
 import type { DepthReading } from './depth-reading.ts';
 
 /** A busy Celery worker may take no message for this long, between two tasks. */
@@ -30,16 +29,16 @@ export class StalledQueues {
   /** The answers of `in` since the last change. Each pass over a Workflow asks. */
   readonly #stalledIn = new Map<string, readonly StalledQueue[]>();
   readonly #listeners = new Set<(queue: StalledQueue) => void>();
-  readonly #unsubscribe: () => void;
 
   /** `nowMs`: milliseconds of any clock that only goes forward. */
-  constructor(depths: Pick<DepthPoller, 'subscribe'>, nowMs: () => number) {
+  constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
-    this.#unsubscribe = depths.subscribe(({ ref, reading }) => {
-      if (reading === undefined) this.#waits.delete(connectionKeyOf(ref));
-      else this.#look(ref, reading);
-      this.#stalledIn.delete(ref.namespace);
-    });
+  }
+
+  note(ref: ConnectionRef, reading: DepthReading | undefined): void {
+    if (reading === undefined) this.#waits.delete(connectionKeyOf(ref));
+    else this.#look(ref, reading);
+    this.#stalledIn.delete(ref.namespace);
   }
 
   /** Whether no worker takes the messages of a queue. Undefined until the queue has been watched for long enough. */
@@ -66,13 +65,6 @@ export class StalledQueues {
   subscribe(listener: (queue: StalledQueue) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
-  }
-
-  close(): void {
-    this.#unsubscribe();
-    this.#waits.clear();
-    this.#stalledIn.clear();
-    this.#listeners.clear();
   }
 
   #look(ref: ConnectionRef, { waiting, taken }: DepthReading): void {

@@ -7,16 +7,15 @@ import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { QueueAddress } from '#io/brokers/operator-broker.ts';
 import { systemClock } from '#io/system-clock.ts';
-import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 import type { ConnectionRef, OpenConnection } from '../connections/connection-state.ts';
-import { openSubscriber } from '../connections/open-subscriber.ts';
 import type { RevokedIds } from '../runs/given-ids/revoked-ids.ts';
 import { RunEngine } from '../runs/run-engine.ts';
 import type { RunLog } from '../runs/ports/run-ports.ts';
 import type { RunsMemory } from '../runs/memory/runs-memory.ts';
 import { cacheOnRedis, type CacheConfig } from './cache-on-redis.ts';
+import { resultsOnRedis } from './results-on-redis.ts';
 
 export interface EngineOnRedisOptions {
   readonly log: Log;
@@ -49,14 +48,13 @@ export function engineOnRedis(
 ): RunEngine {
   const { log, isLeading, capacityOf, payloadLimits, memory, telemetry, tracing } = options;
   const { broker, results, settings } = connection;
-  const openHearing = () => openSubscriber(connection.ref, settings, settings.operatorResults);
   return new RunEngine({
     store: new RedisRunStore({
       client: results,
       prefix: settings.resultKeyPrefix,
       addressOf: addressesFrom(connection, options),
     }),
-    results: new RedisResultStore({ client: results, openSubscriber: openHearing, prefix: settings.resultKeyPrefix }),
+    results: resultsOnRedis(connection),
     cache: cacheOnRedis(connection, options.cacheConfig),
     broker: {
       ...broker,

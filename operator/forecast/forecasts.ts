@@ -2,7 +2,6 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { queueKey, type EndingWork, type ExpectedWork, type Forecast } from '#core/scaling/ahead/expected-work.ts';
 import { keyOf } from '#io/kube/object.ts';
-import { processTimers } from '#io/process-timers.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import { aheadGroup, beatGroup } from '../observed/object-groups.ts';
 import { queuesOfPool, type PoolQueues } from '../observed/pool-queues.ts';
@@ -63,7 +62,7 @@ export class Forecasts {
   #look(namespace: string): void {
     const known = this.#namespaces.get(namespace);
     if (known === undefined) return;
-    const { reflectors, timers = processTimers, log } = this.#deps;
+    const { reflectors, timers, log } = this.#deps;
     const pools = reflectors.workerPools.group(aheadGroup(namespace)).filter((pool) => startAheadMsOf(pool) > 0);
     known.stop();
     if (pools.length === 0) {

@@ -29,7 +29,7 @@ export interface RunHistoryOptions {
   readonly client: KubeClient;
   readonly connections: { get(ref: ConnectionRef): ConnectionState };
   readonly bounds: HistoryBounds;
-  /** Whether runs are to be copied to PostgreSQL (`run-copier.ts`). */
+  /** Whether runs are to be copied to PostgreSQL (`maintenance/copy-past-runs.ts`). */
   readonly areCopied: boolean;
   /** Whether runs of a namespace record the times of all their steps, for `startAhead`. Default: no. */
   readonly timesStepsIn?: (namespace: string) => boolean;

@@ -1,10 +1,10 @@
 import { connectionKeyOf } from '../connections/connection-state.ts';
-import type { DepthPoller } from '../depths/depth-poller.ts';
+import type { Depths } from '../depths/depths.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { podUidGroup, poolKeyOf, type Reflectors } from './reflectors.ts';
 
 export interface LastTasksDeps {
-  readonly depths: Pick<DepthPoller, 'subscribe'>;
+  readonly depths: Pick<Depths, 'subscribe'>;
   readonly reflectors: { readonly pods: Pick<Reflectors['pods'], 'group'> };
   readonly nowMs: () => number;
 }

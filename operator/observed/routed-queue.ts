@@ -48,3 +48,8 @@ export function isOlder(one: TaskQueue, other: TaskQueue): boolean {
 function ageKey({ metadata }: TaskQueue): string {
   return `${metadata.creationTimestamp} ${metadata.name} ${metadata.namespace}`;
 }
+
+/** The names on the wire of a connection's queues, each once. */
+export function wireNamesOf(...[reflectors, ref]: Parameters<typeof queuesOf>): readonly string[] {
+  return [...new Set(queuesOf(reflectors, ref).map(wireNameOf))];
+}

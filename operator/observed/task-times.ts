@@ -5,7 +5,7 @@ import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';
 import { connectionKeyOf } from '../connections/connection-state.ts';
-import type { DepthPoller } from '../depths/depth-poller.ts';
+import type { Depths } from '../depths/depths.ts';
 import { podUidGroup, poolKeyOf, type Reflectors } from './reflectors.ts';
 
 type Reports = ReadonlyMap<string, WorkDone>;
@@ -23,7 +23,7 @@ export class TaskTimes {
   readonly #unsubscribe: () => void;
 
   constructor(
-    depths: Pick<DepthPoller, 'subscribe'>,
+    depths: Pick<Depths, 'subscribe'>,
     { pods }: { readonly pods: Pick<Reflectors['pods'], 'group'> },
     telemetry: Telemetry = noTelemetry,
   ) {

@@ -6,8 +6,8 @@ import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { CachedValues } from '#io/cache/redis/cached-values.ts';
 import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
 import { ValueBooks } from '#io/values/redis/value-books.ts';
-import { deleteStaleValues } from '#operator/controllers/workflow/stale-values.ts';
-import { HandClock } from '../support/hand-clock.ts';
+import { deleteStaleValues } from '#operator/maintenance/delete-stale-values.ts';
+import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();
@@ -129,20 +129,22 @@ test('the keys of a namespace go with its last entry', async () => {
 });
 
 test('the operator removes a deleted Workflow from the users of a cached value, and keeps a live one', async () => {
-  const [client, clock] = [redis.client(), new HandClock()];
+  const client = redis.client();
   const store = new RedisCacheStore({ client, prefix: 'o:', namespaceUid: 'n' });
   await Promise.all([store.keep([large('3', 5)]), new ValueBooks(client, 'o:').enter('cache-3')]);
   for (const run of ['deleted', 'live']) await store.find([{ key: '3', maxAgeMs: hour }], run);
   const values = { url: 's3://results', tls: false, host: 'store', port: 9000 };
-  const connection = { ref: { namespace: 'ml' }, settings: { resultKeyPrefix: 'o:', values }, results: client };
+  const connection = {
+    ref: { namespace: 'ml', name: 'arpeggio' },
+    settings: { resultKeyPrefix: 'o:', values },
+    results: client,
+  };
   const list = () => [{ metadata: { uid: 'live' }, spec: {} }];
-  const stop = deleteStaleValues({
-    engines: { onOpen: (listener: (opened: object) => void) => listener(connection) },
-    connections: { listReady: () => [connection] },
-    reflectors: { workflows: { list, listAfresh: list, subscribe: () => () => undefined } },
-    ...{ config: {}, timers: clock, nowMs: () => clock.nowMs() },
-  } as unknown as Parameters<typeof deleteStaleValues>[0]);
-  await clock.turn(5_000);
+  const reflectors = { workflows: { list, listAfresh: list, subscribe: () => () => undefined } };
+  const objectless = { without: (uids: string[]) => uids };
+  const bench = benchOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
+  bench.open(connection);
+  await bench.clock.turn(5_000);
   await expect.poll(() => client.smembers('o:arp:values:users:cache-3')).toEqual(['live']);
-  stop();
+  bench.end();
 });

@@ -1,9 +1,8 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { dropOldLetters } from '#io/brokers/redis/dead-letters.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import type { OpenConnection } from '#operator/connections/connection-state.ts';
-import { dropOldDeadLetters, type OldLettersOptions } from '#operator/old-dead-letters.ts';
+import { dropOldDeadLetters } from '#operator/maintenance/drop-old-dead-letters.ts';
+import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();
@@ -70,18 +69,12 @@ describe('old dead letters', () => {
       prefix: '',
       openSubscriber: () => redis.client(),
     });
-    const connection = { ref, broker } as OpenConnection;
     const queue = { metadata: { name: 'mail' }, spec: { connection: 'arpeggio', deadLetters: { ttl: '90m' } } };
-    const options = {
-      connections: { listReady: () => [connection] },
-      reflectors: { taskQueues: { group: () => [queue as TaskQueue] } },
-      log: { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined },
-      lookEveryMs: 10,
-    };
-    const end = new AbortController();
-    const running = dropOldDeadLetters(options as unknown as OldLettersOptions, end.signal);
+    const reflectors = { taskQueues: { group: () => [queue] } };
+    const bench = benchOf({ dropOldDeadLetters }, { reflectors, nowMs: Date.now });
+    bench.open({ ref, broker });
+    await bench.clock.turn(30_000);
     await expect.poll(left).toEqual(['1']);
-    end.abort();
-    await running;
+    bench.end();
   });
 });

@@ -7,11 +7,9 @@ import { readdress } from '#io/brokers/redis/readdress.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { readBrokerDepths } from '#io/brokers/redis/read-depths.ts';
-import type { ConnectionRegistry } from '#operator/connections/connection-registry.ts';
-import type { DepthChange } from '#operator/depths/depth-poller.ts';
-import { readdressStalled } from '#operator/depths/readdressing.ts';
+import { jobs } from '#operator/maintenance/jobs.ts';
 import { StalledQueues } from '#operator/depths/stalled-queues.ts';
-import type { Reflectors } from '#operator/observed/reflectors.ts';
+import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();
@@ -111,26 +109,15 @@ test.each([
     const list = `${queueName}\x06\x163`;
     await own.lpush(list, message('a', 4));
     const broker = operatorBrokerOnRedis({ client: own, db: 0, prefix: '', openSubscriber: client });
-    const listeners: ((change: DepthChange) => void)[] = [];
-    const subscribe = (listener: (change: DepthChange) => void) => {
-      listeners.push(listener);
-      return () => undefined;
-    };
     let nowMs = 0;
-    const moved = Promise.withResolvers<undefined>();
     const queue = { metadata: { name: 'gpu' }, spec: { queueName, connection: ref.name } };
-    readdressStalled({
-      depths: { subscribe },
-      stalled: new StalledQueues({ subscribe }, () => nowMs),
-      connections: {
-        get: () => ({ state: 'Ready', connection: { broker, ref } }),
-      } as unknown as ConnectionRegistry,
-      reflectors: {
-        taskQueues: { group: () => [queue] },
-        workerPools: { group: () => pools },
-      } as unknown as Reflectors,
-      log: { info: () => moved.resolve(undefined), debug: () => undefined } as never,
-    });
+    const { findStalledQueues, readdressStalled } = jobs;
+    const reflectors = { taskQueues: { group: () => [queue] }, workerPools: { group: () => pools } };
+    const bench = benchOf(
+      { findStalledQueues, readdressStalled },
+      { reflectors, stalled: new StalledQueues(() => nowMs) },
+    );
+    bench.open({ ref, broker });
     const reading = {
       ...(await broker.readDepths({ queues: [queueName], podUids: [] })),
       held: new Map<string, number>(),
@@ -138,10 +125,10 @@ test.each([
     expect([reading.waiting.get(queueName), [...reading.unread]]).toEqual([1, [queueName]]);
     for (const atMs of [0, 9_000, 20_000]) {
       nowMs = atMs;
-      for (const hear of listeners) hear({ ref, reading, queues: new Set(), podUids: new Set() });
+      bench.read(ref, reading);
       if (atMs < 10_000) expect(await own.llen(list)).toBe(1);
     }
-    if (left === 0) await moved.promise;
+    await expect.poll(() => bench.logged.map(({ level }) => level)).toEqual(left === 0 ? ['info'] : []);
     expect([await own.llen(list), await own.llen(`${queueName}:3`)]).toEqual([left, 1 - left]);
   },
 );

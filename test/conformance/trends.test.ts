@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { showTrend } from '#core/queue-contents/show-trend.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { poolMeasures, queueMeasures, type Sample } from '#core/trends/measures.ts';
 import { keptMinutes, pageMinutes } from '#core/trends/trend-text.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
-import { recordTrends } from '#operator/trends/record-trends.ts';
+import { recordTrends } from '#operator/maintenance/record-trends.ts';
 import { HandClock } from '../support/hand-clock.ts';
+import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();
@@ -85,36 +85,28 @@ describe('the stored trends', () => {
 });
 
 test('the operator keeps the peak of a minute, and nothing while the connection does not work', async () => {
-  const [place, clock, term] = [newPlace(), new HandClock(), new AbortController()];
+  const [place, clock] = [newPlace(), new HandClock()];
   const metadataOf = (name: string) => ({ name, uid: name, namespace: 'shop', creationTimestamp: '' });
   const idle = { waiting: 0, held: 0, inFlight: 0, rateIn: '0/m', rateOut: '0/m' };
   const queue = { metadata: metadataOf('mail'), status: idle as object };
   const status = { readyReplicas: 1, lastDecision: { replicas: 2 }, slots: { busy: 1, free: 3 } };
   const pool = { metadata: metadataOf('senders'), status } as WorkerPool;
-  let ready = [place];
   const nowMs = (): number => clock.nowMs();
-  const recording = recordTrends(
-    {
-      connections: { listReady: () => ready },
-      reflectors: { taskQueues: { group: () => [queue as TaskQueue] }, workerPools: { group: () => [pool] } },
-      ...{ nowMs, log: { debug: () => undefined } },
-      timers: { nowMs, after: (ms, call) => clock.after(ms, call), chance: () => 0 },
-    },
-    term.signal,
-  );
+  const reflectors = { taskQueues: { group: () => [queue] }, workerPools: { group: () => [pool] } };
+  const bench = benchOf({ recordTrends }, { reflectors }, clock);
+  bench.open(place);
   await clock.turn(65_000);
   queue.status = { ...idle, waiting: 30, held: 12, rateIn: '6/s', oldestSince: '2026-01-01T00:01:02Z' };
   await clock.turn(10_000);
   queue.status = idle;
   await clock.turn(50_000);
-  ready = [];
+  bench.close(place.ref);
   await clock.turn(170_000);
   // A connection that opens again is a new one. RabbitMQ may not tell the rates or the oldest wait.
-  ready = [{ ...place }];
+  bench.open({ ...place });
   queue.status = { waiting: 5, held: 0 };
   await clock.turn(70_000);
-  term.abort();
-  await recording;
+  bench.end();
 
   const shown = async (
     { metadata }: typeof queue | WorkerPool,

@@ -8,10 +8,11 @@ import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { sendLetterAgain } from '#io/brokers/redis/dead-letters.ts';
 import { readEntries } from '#io/brokers/redis/list-contents.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import { GonePods, type GonePodsOptions } from '#operator/lost-workers/gone-pods.ts';
+import { returnLostMessages } from '#operator/maintenance/return-lost-messages.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
+import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
@@ -109,18 +110,15 @@ test('an operator that starts later finds what a vanished pod held', async () =>
   // Or it would have to expire first.
   await client.del('arp:w:pod-a.1');
   const ref = { namespace: 'ml', name: 'arpeggio' };
-  let hear: (change: object) => void = () => undefined;
-  const gone = new GonePods({
-    connections: { get: () => ({ state: 'Ready', connection: { ref, broker } }) },
-    depths: { subscribe: (listener: typeof hear) => ((hear = listener), () => undefined) },
-    pods: { subscribe: () => () => undefined, group: () => [] },
-    log: { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() },
-  } as unknown as GonePodsOptions);
+  const pods = { subscribe: () => () => undefined, group: () => [] };
+  const bench = benchOf({ returnLostMessages }, { reflectors: { pods } });
+  bench.open({ ref, broker });
   await until(async () => {
-    hear({ ref, reading: await read('pod-a') });
+    bench.read(ref, await read('pod-a'));
+    await bench.clock.turn(1_000);
     expect(await client.llen('celery')).toBe(1);
   });
-  gone.close();
+  bench.end();
 });
 
 test("an operator sees nothing of another cluster's workers, but finds their messages", async () => {

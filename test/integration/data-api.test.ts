@@ -5,7 +5,7 @@ import { markLost } from '#core/celery/redelivery.ts';
 import { KubeClient } from '#io/kube/client.ts';
 import { credentialsIn } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
-import { removeUnreachable } from '#operator/unreachable-data-api.ts';
+import { removeUnreachable } from '#operator/maintenance/unreachable-data-api.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { certificateUser } from '../support/certificate-user.ts';
 import type { InstalledChart } from '../support/chart.ts';
@@ -274,7 +274,7 @@ describe('the cluster', () => {
     const kubeConfig = credentialsIn(chart.kubeconfigPath);
     const client = new KubeClient(kubeConfig);
     const log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
-    await until('the registration is removed', 90_000, () => removeUnreachable({ client, log }, 0));
+    await until('the registration is removed', 90_000, () => removeUnreachable({ client, log, nowMs: Date.now }, 0));
     await client.close();
     await openTestNamespace(cluster.api, 'later', redis.url(2));
     await kubectlOf(cluster)(['delete', 'namespace', 'later', '--timeout=60s']);

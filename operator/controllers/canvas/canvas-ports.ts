@@ -1,9 +1,7 @@
 import type { CanvasBroker } from '#io/brokers/canvas-broker.ts';
-import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { ConnectionRegistry } from '../../connections/connection-registry.ts';
 import type { ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';
-import { openSubscriber } from '../../connections/open-subscriber.ts';
 import { AppInquiries } from './app-inquiries.ts';
 import { CanvasReader } from './canvas-reader.ts';
 import { TaskOptions } from './task-options.ts';
@@ -24,7 +22,7 @@ export class CanvasPortsRegistry {
   readonly #open = new Map<OpenConnection, CanvasPorts>();
   readonly #resultsOn: (connection: OpenConnection) => ResultStore;
 
-  constructor(connections: ConnectionRegistry, resultsOn = resultsOnRedis) {
+  constructor(connections: ConnectionRegistry, resultsOn: (connection: OpenConnection) => ResultStore) {
     this.#resultsOn = resultsOn;
     this.#connections = connections;
   }
@@ -64,13 +62,4 @@ function openPorts(connection: OpenConnection, results: ResultStore): CanvasPort
     inquiries: new AppInquiries(),
     results,
   };
-}
-
-function resultsOnRedis({ ref, settings, results }: OpenConnection): ResultStore {
-  const { operatorResults, resultKeyPrefix } = settings;
-  return new RedisResultStore({
-    client: results,
-    openSubscriber: () => openSubscriber(ref, settings, operatorResults),
-    prefix: resultKeyPrefix,
-  });
 }

@@ -20,7 +20,7 @@ const gatherMs = 20;
 /** Makes a run of each message in the TaskQueues whose messages are canvases. */
 export function createCanvasQueueController(deps: ControllerDeps): ControllerSetup {
   const { reflectors, connections, objectless } = deps;
-  const ports = new CanvasPortsRegistry(connections, deps.canvasResultsOn);
+  const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
   const loads = new CanvasLoads(deps);
   const memory = { made: new Set<string>(), noted: new Set<string>() };
   /** The keys of the queues that had no room when they were last looked at. */
@@ -105,7 +105,7 @@ function wakes(
     if (key !== undefined && wakes) running.enqueue(key);
   };
   return [
-    share?.onGain((namespaces) => loads.workflows.doubt(namespaces)),
+    share.onGain((namespaces) => loads.workflows.doubt(namespaces)),
     taskQueues.subscribe(({ key, object, previous }) => {
       if (object?.metadata.generation !== previous?.metadata.generation) recount(key, true);
     }),

@@ -12,7 +12,7 @@ import { RevokedCanvases } from './revoked-canvases.ts';
 export function createCanvasResultController(deps: ControllerDeps): ControllerSetup {
   const { reflectors, connections, objectless } = deps;
   const { taskQueues, workflows } = reflectors;
-  const ports = new CanvasPortsRegistry(connections, deps.canvasResultsOn);
+  const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
   let running: RunningController | undefined;
   const revoked = new RevokedCanvases(deps, (namespace, ids) => {
     for (const key of keysOfCanvases(deps, namespace, ids)) {

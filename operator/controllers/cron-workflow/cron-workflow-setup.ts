@@ -1,6 +1,6 @@
 import { keyOf } from '#io/kube/object.ts';
 import { templateGroup } from '../../observed/object-groups.ts';
-import { allNamespaces, type Share } from '../../shares/share.ts';
+import type { Share } from '../../shares/share.ts';
 import type { ControllerSetup } from '../controller-deps.ts';
 import { onClockJump } from './clock-jumps.ts';
 import { CronWorkflowController } from './cron-workflow.ts';
@@ -16,7 +16,7 @@ const concurrency = 2;
 /** The controller of schedules, with the events that wake it. */
 export function createCronWorkflowController(deps: ScheduleDeps): ControllerSetup {
   const { cronWorkflows, workflows, workflowTemplates } = deps.reflectors;
-  const { share = allNamespaces } = deps;
+  const { share } = deps;
   const owned = new OwnedWorkflows(deps);
   const subscriptions: (() => void)[] = [];
   return {

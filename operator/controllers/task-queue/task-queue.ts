@@ -3,7 +3,6 @@ import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { findRouteConflict } from '#core/routing/route-conflicts.ts';
 import { leftBehindText } from '#core/why/left-behind.ts';
 import { conditionOf } from '#core/why/why.ts';
-import { processTimers } from '#io/process-timers.ts';
 import { buildConditions, secondsTime } from '../../conditions/condition-list.ts';
 import { judgeTaskQueueReady, type TaskQueueFacts } from '../../conditions/task-queue-ready.ts';
 import { type ConnectionFailure, type ConnectionState, failureOf } from '../../connections/connection-state.ts';
@@ -17,11 +16,10 @@ import { servingWorkers } from '../../observed/serving-workers.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
 import { countAgainMs, findFormerPlaces, type FormerPlace } from './former-places.ts';
 import { compareAgainMs, PreparedQueues } from './prepared-queues.ts';
+import { countElsewhere, messagesKeptOf, withoutOutdated } from './queue-facts.ts';
 import { numbersOf } from './queue-numbers.ts';
 import { storeRules } from './queue-rules.ts';
 import { QueueStatusWriter } from './queue-status-writer.ts';
-import { QueueFactsWatch } from './queue-facts-watch.ts';
-import { ValueStoreWatch } from './value-store-watch.ts';
 import { wakeQueues } from './wake-queues.ts';
 
 /** How soon to try again to make a queue. */
@@ -31,11 +29,10 @@ const lookAgainMs = 2_000;
 
 /** Shows for every TaskQueue whether it can be used, and how many messages it has. */
 export function createTaskQueueController(deps: ControllerDeps): ControllerSetup {
-  const { reflectors, depths, timers = processTimers } = deps;
+  const { reflectors, depths, timers } = deps;
   const { taskQueues } = reflectors;
   const writer = new QueueStatusWriter(deps);
   const [prepared, stops] = [new PreparedQueues(), [] as (() => void)[]];
-  const [facts, stores] = [new QueueFactsWatch(deps), new ValueStoreWatch(deps)];
   const flows = new QueueFlows({
     depths,
     workersOf: (ref, { leases }) => servingWorkers(reflectors, ref, leases),
@@ -53,12 +50,12 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
         const stored = (await prepared.prepare(queue, deps)) ?? (await storeRules(queue, deps));
         const difference = prepared.differenceOf(queue, deps);
         const found = { stored, difference, movedFrom: await findFormerPlaces(queue, deps) };
-        return requeueFor(found, await writer.write(queue, statusOf(queue, { ...deps, facts, flows, stores }, found)));
+        return requeueFor(found, await writer.write(queue, statusOf(queue, { ...deps, flows }, found)));
       },
     },
     concurrency: 8,
     wire: (running) => {
-      stops.push(...wakeQueues(running, { ...deps, facts, flows, stores }));
+      stops.push(...wakeQueues(running, { ...deps, flows }));
     },
     close: () => {
       for (const stop of stops) stop();
@@ -83,26 +80,23 @@ function requeueFor({ stored, difference, movedFrom }: Found, later: Requeue | u
 
 function statusOf(
   queue: TaskQueue,
-  deps: ControllerDeps & {
-    readonly facts: QueueFactsWatch;
-    readonly flows: QueueFlows;
-    readonly stores: ValueStoreWatch;
-  },
+  deps: ControllerDeps & { readonly flows: QueueFlows },
   { stored, difference, movedFrom }: Found,
 ): TaskQueueStatus {
-  const { connections, depths, facts, flows, nowMs } = deps;
+  const { connections, depths, brokerFacts, flows, nowMs } = deps;
   const { namespace, generation } = queue.metadata;
   const ref = { namespace, name: queue.spec.connection };
+  const [state, facts] = [connections.get(ref), brokerFacts.get(ref)];
   const verdict = judgeTaskQueueReady({
-    ...factsOf(queue, connections.get(ref), deps),
+    ...factsOf(queue, state, deps),
     ...(stored === undefined || stored === 'Stored' ? {} : { connectionState: stored }),
     ...defined({ difference }),
-    warnings: warningsOf(connections.get(ref), movedFrom),
+    warnings: warningsOf(state, movedFrom),
   });
   const queueName = wireNameOf(queue);
   const judgedAt = { generation, now: secondsTime(nowMs()) };
-  const verdicts = [verdict, facts.judge(queue)].filter((each) => each !== undefined);
-  const conditions = buildConditions(facts.withoutOutdated(queue), verdicts, judgedAt);
+  const verdicts = [verdict, messagesKeptOf(queue, state, facts)].filter((each) => each !== undefined);
+  const conditions = buildConditions(withoutOutdated(queue, state), verdicts, judgedAt);
   return {
     observedGeneration: generation,
     queueName,
@@ -111,18 +105,14 @@ function statusOf(
     ...(conditions.length === 0 ? {} : { conditions: [...conditions] }),
     ...numbersOf(queue, queueName, {
       reading: depths.get(ref),
-      elsewhere: facts.countElsewhere(ref, queueName),
+      elsewhere: countElsewhere(facts, queueName),
       flow: flows.get(ref, queueName),
       nowMs: nowMs(),
     }),
   };
 }
 
-function factsOf(
-  queue: TaskQueue,
-  state: ConnectionState,
-  deps: ControllerDeps & { readonly stores: ValueStoreWatch },
-): TaskQueueFacts {
+function factsOf(queue: TaskQueue, state: ConnectionState, deps: ControllerDeps): TaskQueueFacts {
   const { reflectors } = deps;
   const others = routeGroups(queue)
     .flatMap((group) => reflectors.taskQueues.group(group))
@@ -131,7 +121,7 @@ function factsOf(
   const namesake = namesakeOf(queue, deps);
   const routeConflict = findRouteConflict(routed, others.map(routedQueueOf));
   const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
-  const valueStoreTrouble = routed.valuesAbove === undefined ? undefined : deps.stores.troubleOf(ref);
+  const valueStoreTrouble = routed.valuesAbove === undefined ? undefined : deps.valueStoreTroubles.get(ref);
   return {
     queueName: routed.queueName,
     connection: queue.spec.connection,

@@ -9,19 +9,13 @@ import { namesakeGroup, routeGroups } from '../../observed/object-groups.ts';
 import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { dropRules } from './queue-rules.ts';
-import type { QueueFactsWatch } from './queue-facts-watch.ts';
-import type { ValueStoreWatch } from './value-store-watch.ts';
 
 /** Has TaskQueues looked at whenever something may have changed for them. Returns functions that end this. */
 export function wakeQueues(
   running: RunningController,
-  deps: ControllerDeps & {
-    readonly facts: QueueFactsWatch;
-    readonly flows: QueueFlows;
-    readonly stores: ValueStoreWatch;
-  },
+  deps: ControllerDeps & { readonly flows: QueueFlows },
 ): readonly (() => void)[] {
-  const { reflectors, connections, depths, stalled, stuckPools, facts, flows, stores } = deps;
+  const { reflectors, connections, depths, stalled, stuckPools, brokerFacts, flows, valueStoreTroubles } = deps;
   const groups = new GroupWaker((group) => {
     const queues = reflectors.taskQueues.group(group);
     for (const queue of queues) running.enqueue(keyOf(queue));
@@ -29,8 +23,8 @@ export function wakeQueues(
   }, deps.timers);
   return [
     () => groups.close(),
-    facts.follow((ref) => enqueueOfConnection(deps, running, ref)),
-    stores.follow((ref) => enqueueOfConnection(deps, running, ref)),
+    brokerFacts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
+    valueStoreTroubles.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     reflectors.taskQueues.subscribe(({ key, object, previous }) => {
       running.enqueue(key);
       if (object?.metadata.generation === previous?.metadata.generation) return;

@@ -1,6 +1,5 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { workShareOf } from '#core/scaling/early-work.ts';
-import { processTimers } from '#io/process-timers.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { inFlightOf, type DepthReading } from '../../depths/depth-reading.ts';
 import { queuesOfPool } from '../../observed/pool-queues.ts';
@@ -84,7 +83,7 @@ export class UnsortedQueues {
   }
 
   #ask({ broker, ref }: OpenConnection, queue: string): Promise<readonly string[]> {
-    const { timers = processTimers, log } = this.#deps;
+    const { timers, log } = this.#deps;
     return new Promise((resolve) => {
       const stop = timers.after(ANSWER_WITHIN_MS, () => resolve(allWork));
       void broker.schedule

@@ -4,7 +4,7 @@ import type { RunKey } from '#io/runs/run-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { queuesOf, wireNameOf } from '../../observed/routed-queue.ts';
+import { wireNamesOf } from '../../observed/routed-queue.ts';
 import { isLive } from './workflow-settings.ts';
 
 /** The number of an engine's sweeps between two searches: about five minutes. */
@@ -65,7 +65,7 @@ export class ForgottenRuns {
     // API server is asked, or this live run would lose its messages.
     const known = missingFrom(await reflectors.workflows.listAfresh(), missing);
     const forgotten = known.filter(({ uid }) => engine.find(uid) === undefined);
-    const queues = [...new Set(queuesOf(reflectors, ref).map(wireNameOf))];
+    const queues = wireNamesOf(reflectors, ref);
     for (const run of forgotten) await engine.endForgotten(run, queues);
     if (forgotten.length > 0)
       log.info({ runs: forgotten.length }, 'took back what runs had left whose Workflows are gone');

@@ -11,7 +11,7 @@ export function silentWorkerOf(
   { run: { identity, plan } }: RunDriver,
   silent: ControllerDeps['silent'],
 ): WorkflowStatus['silentWorker'] {
-  for (const { taskIds, pod, node, sinceMs, givenUpAtMs } of silent?.in(namespace) ?? []) {
+  for (const { taskIds, pod, node, sinceMs, givenUpAtMs } of silent.in(namespace).flat()) {
     const task = taskIds.map(decodeTaskId).find((id) => id?.run48 === identity.run48 && id.round === identity.round);
     if (task === undefined) continue;
     const path = plan.steps[task.step]?.path ?? 'spec';

@@ -8,7 +8,6 @@ import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
 import { ForgottenRuns } from './forgotten-runs.ts';
 import { onListed } from './scheduled-runs.ts';
-import { deleteStaleValues } from './stale-values.ts';
 import { UsedRoutes } from './used-routes.ts';
 import { WorkflowController } from './workflow.ts';
 import { WorkflowAdmission } from './workflow-admission.ts';
@@ -40,7 +39,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
     writer: new WorkflowStatusWriter(deps),
     routesOf: (namespace) => remembered(routes, namespace, () => new UsedRoutes(namespace, reflectors)),
   });
-  const subscriptions = [deleteStaleValues(deps), close];
+  const subscriptions = [close];
   return {
     controller,
     concurrency,
@@ -68,11 +67,12 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
  * A stalled queue that is not paused and whose pool can run its pods appears in no Workflow, however long its messages wait.
  */
 function onUnserved(
-  { stalled, stuckPools, reflectors, silent, unwanted }: ControllerDeps,
+  { stalled, stuckPools, reflectors, silent, deletedNamespaces }: ControllerDeps,
   changed: (namespace: string) => void,
 ): readonly (() => void)[] {
   return [
-    ...[silent, unwanted].flatMap((each) => each?.subscribe(changed) ?? []),
+    silent.subscribe(({ namespace }) => changed(namespace)),
+    deletedNamespaces.subscribe(changed),
     reflectors.taskQueues.subscribe(({ key, object, previous }) => {
       if (!isSameJson(object?.status?.movedFrom ?? [], previous?.status?.movedFrom ?? []))
         changed(nameOf(key).namespace);

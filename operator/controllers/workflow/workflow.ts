@@ -84,7 +84,7 @@ export class WorkflowController implements Controller {
   /** A Workflow counts as deleted as soon as its namespace is being deleted. */
   #wanted(key: string): Workflow | undefined {
     const workflow = workflowAt(key, this.#deps);
-    return workflow !== undefined && this.#deps.unwanted?.isGoing(workflow) === true ? undefined : workflow;
+    return workflow !== undefined && this.#deps.deletedNamespaces.isGoing(workflow) ? undefined : workflow;
   }
 
   async #close(key: string, workflow: Workflow): Promise<Requeue | undefined> {

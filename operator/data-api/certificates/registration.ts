@@ -21,7 +21,7 @@ const [FIRST_WAIT_MS, LONGEST_WAIT_MS] = [30_000, 3_600_000];
 /**
  * Tells the API server to pass requests for our group on to this server. The chart cannot do it: a registration whose
  * server is away delays the deletion of every namespace, so it must come after the server and go before it. The operator
- * removes it when the API server cannot reach us (`operator/unreachable-data-api.ts`).
+ * removes it when the API server cannot reach us (`operator/maintenance/unreachable-data-api.ts`).
  */
 export class Registration {
   readonly #options: RegistrationOptions;

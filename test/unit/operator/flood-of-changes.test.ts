@@ -3,11 +3,13 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeObject } from '#io/kube/object.ts';
+import { processTimers } from '#io/process-timers.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import { createTaskQueueController } from '#operator/controllers/task-queue/task-queue.ts';
 import { createWorkerPoolController } from '#operator/controllers/worker-pool/worker-pool-setup.ts';
 import { UsedRoutes } from '#operator/controllers/workflow/used-routes.ts';
 import { createWorkflowController } from '#operator/controllers/workflow/workflow-setup.ts';
+import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
 import { workflowGroups } from '#operator/observed/object-groups.ts';
 import { hasWorker } from '#operator/observed/serving-workers.ts';
 import { copiesOf, CountingCopy } from '../../support/object-copies.ts';
@@ -37,6 +39,8 @@ async function aCluster(waiting = 0) {
   const subscribe = (listener: (ref: object) => void) => onConnection.push(listener);
   const deps = {
     ...{ reflectors, depths: silent, stalled: silent, stuckPools: silent, nowMs: () => 0, config: {} },
+    ...{ silent, deletedNamespaces: new DeletedNamespaces(), brokerFacts: silent, valueStoreTroubles: silent },
+    timers: processTimers,
     connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },
     engines: { engines: () => [], onOpen: () => undefined, reroute: () => 0, keepOnly: () => undefined },
     client: { call: () => Promise.resolve('{"metadata":{}}') },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DepthChange } from '#operator/depths/depth-poller.ts';
+import type { DepthChange } from '#operator/depths/depths.ts';
 import { LastTasks } from '#operator/observed/last-tasks.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 

@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { isNodeLost } from '#operator/observed/lost-node.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
-import type { DepthChange } from '#operator/depths/depth-poller.ts';
-import { SilentWorkers, type SilentWorkersOptions } from '#operator/lost-workers/silent-workers.ts';
+import { ConnectionBoard } from '#operator/connections/connection-board.ts';
+import { findSilentWorkers } from '#operator/maintenance/find-silent-workers.ts';
+import type { SilentWorker } from '#operator/observed/silent-worker.ts';
 import { HandClock } from '../../support/hand-clock.ts';
+import { benchOf, refusal } from '../../support/job-bench.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
-const log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const pod = { metadata: { name: 'w-1', namespace: 'ml', uid: 'u' }, spec: { nodeName: 'n' }, status: {} } as Pod;
 const conditions = (ready: string, containers: string) => [
   { type: 'Ready', status: ready },
@@ -44,37 +45,28 @@ function watch(namespace = 'ml') {
     retiredAfterS: [] as number[],
     told: 0,
   };
-  const refusal = { failure: { reason: 'WritesRefused', message: 'it is full' }, isHome: true };
-  let listener: (change: DepthChange) => void = () => undefined;
   const beganMs = clock.nowMs();
   const broker = {
     hasLease: () => Promise.resolve(false),
     heldIds: () => Promise.resolve(['task-1']),
     takeBack: () => Promise.resolve(world.retiredAfterS.push((clock.nowMs() - beganMs) / 1_000)),
   };
-  const silent = new SilentWorkers({
-    connections: {
-      get: () => ({ state: 'Ready', connection: { ref, broker }, ...(world.isRedisFull ? { refusal } : {}) }),
-    },
-    depths: { subscribe: (each: typeof listener) => ((listener = each), () => undefined) },
-    pods: { group: () => [{ ...pod, metadata: { ...pod.metadata, namespace } }] },
-    isNodeLost: () => world.isNodeLost,
-    log,
-    timers: { nowMs: () => clock.nowMs(), after: clock.after.bind(clock), chance: () => 0.5 },
-    clockMs: () => clock.nowMs(),
-  } as unknown as SilentWorkersOptions);
-  silent.subscribe(() => (world.told += 1));
+  const group = () => [
+    { ...pod, metadata: { ...pod.metadata, namespace }, status: world.isNodeLost ? { phase: 'Unknown' } : {} },
+  ];
+  const [board, connection] = [new ConnectionBoard<readonly SilentWorker[]>(), { ref, broker }];
+  const bench = benchOf({ findSilentWorkers }, { reflectors: { pods: { group } }, silent: board }, clock);
+  board.subscribe(() => (world.told += 1));
   const pass = async (seconds: number): Promise<void> => {
     for (let s = 0; s < seconds && world.retiredAfterS.length === 0; s += 1) {
       const leases = world.speaks ? [{ podUid: 'u', slots: 1, busy: 1 }] : [];
       const taken = [{ podUid: 'u', incarnation: 1, queue: 'q', count: 1 }];
-      const reading = { waiting: new Map<string, number>(), held: new Map<string, number>(), taken, leases };
-      const read = world.isRedisAway ? {} : { reading };
-      listener({ ref, ...read, queues: new Set(), podUids: new Set() } as unknown as DepthChange);
+      bench.open(connection, world.isRedisFull ? refusal : undefined);
+      bench.read(ref, world.isRedisAway ? undefined : { taken, leases });
       await clock.turn(1_000);
     }
   };
-  return { world, pass, silent, beganMs };
+  return { world, pass, silent: { in: (each: string) => board.in(each).flat() }, beganMs };
 }
 
 describe('a worker that says nothing and has messages', () => {

@@ -1,11 +1,8 @@
 import { expect, test } from 'vitest';
-import { deleteStaleValues } from '#operator/controllers/workflow/stale-values.ts';
-import { HandClock } from '../../support/hand-clock.ts';
-
-type Deps = Parameters<typeof deleteStaleValues>[0];
+import { deleteStaleValues } from '#operator/maintenance/delete-stale-values.ts';
+import { benchOf } from '../../support/job-bench.ts';
 
 test('large values are looked for although Workflows are deleted all the time', async () => {
-  const clock = new HandClock();
   let [looks, onDeleted]: [number, () => void] = [0, () => undefined];
   const connection = {
     ref: { namespace: 'ml', name: 'arpeggio' },
@@ -19,19 +16,14 @@ test('large values are looked for although Workflows are deleted all the time', 
       return () => undefined;
     },
   };
-  const stop = deleteStaleValues({
-    engines: { onOpen: (listener: (opened: object) => void) => listener(connection) },
-    connections: { listReady: () => [connection] },
-    reflectors: { workflows },
-    config: {},
-    timers: clock,
-    nowMs: () => clock.nowMs(),
-  } as unknown as Deps);
+  const objectless = { without: (uids: string[]) => uids };
+  const bench = benchOf({ deleteStaleValues }, { reflectors: { workflows }, objectless, config: {} });
+  bench.open(connection);
   for (let seconds = 0; seconds < 60; seconds += 0.5) {
     onDeleted();
-    await clock.turn(500);
+    await bench.clock.turn(500);
   }
-  stop();
+  bench.end();
   // Each look may list all Workflows of the cluster.
   expect(looks).toBeGreaterThanOrEqual(10);
   expect(looks).toBeLessThanOrEqual(12);

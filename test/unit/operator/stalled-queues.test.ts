@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { StalledQueues } from '#operator/depths/stalled-queues.ts';
-import type { DepthChange } from '#operator/depths/depth-poller.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const queue = { ref, queueName: 'gpu' };
@@ -16,8 +15,7 @@ interface Read {
 function seenAfter(reads: readonly Read[]): { readonly isStalled: boolean | undefined; readonly told: number } {
   let nowMs = 0;
   let told = 0;
-  let hear: (change: DepthChange) => void = () => undefined;
-  const stalled = new StalledQueues({ subscribe: (listener) => ((hear = listener), () => true) }, () => nowMs);
+  const stalled = new StalledQueues(() => nowMs);
   stalled.subscribe(() => (told += 1));
   for (const { afterMs, waiting, taken = 0 } of reads) {
     nowMs += afterMs;
@@ -27,7 +25,7 @@ function seenAfter(reads: readonly Read[]): { readonly isStalled: boolean | unde
       taken: [{ podUid: 'p', incarnation: 1, queue: 'gpu', count: taken }],
       leases: [],
     };
-    hear({ ref, ...(waiting === undefined ? {} : { reading }), queues: new Set(), podUids: new Set() });
+    stalled.note(ref, waiting === undefined ? undefined : reading);
   }
   const isStalled = stalled.isStalled(queue);
   expect(stalled.in('ml').length, 'the list agrees').toBe(isStalled === true ? 1 : 0);

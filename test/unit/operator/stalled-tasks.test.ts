@@ -4,7 +4,6 @@ import { causeFields } from '#core/why/shown-cause.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import type { StuckPool } from '#operator/conditions/pool-stuck.ts';
 import { stallCauseOf } from '#operator/controllers/workflow/stalled-tasks.ts';
-import type { DepthChange } from '#operator/depths/depth-poller.ts';
 import { StalledQueues } from '#operator/depths/stalled-queues.ts';
 import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
 import { copiesOf } from '../../support/object-copies.ts';
@@ -37,11 +36,10 @@ const elsewhere = { isWatched: false, isAsked: false };
 
 function stalledAfter(waitedMs: Case['waitedMs'], isWatchedSinceEmpty: boolean): StalledQueues {
   let nowMs = 0;
-  let hear: (change: DepthChange) => void = () => undefined;
-  const stalled = new StalledQueues({ subscribe: (listener) => ((hear = listener), () => true) }, () => nowMs);
+  const stalled = new StalledQueues(() => nowMs);
   const look = (name: string, waiting: number): void => {
     const reading = { waiting: new Map([['work', waiting]]), held: new Map<string, number>(), taken: [], leases: [] };
-    hear({ ref: { namespace, name }, reading, queues: new Set(), podUids: new Set() });
+    stalled.note({ namespace, name }, reading);
   };
   for (const [name, ms] of Object.entries(waitedMs)) {
     if (isWatchedSinceEmpty) look(name, 0);

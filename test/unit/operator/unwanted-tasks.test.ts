@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import type { DepthChange } from '#operator/depths/depth-poller.ts';
-import { UnwantedTasks, type UnwantedTasksOptions } from '#operator/depths/unwanted-tasks.ts';
-import { HandClock, settle } from '../../support/hand-clock.ts';
+import { stopUnwantedTasks } from '#operator/maintenance/stop-unwanted-tasks.ts';
+import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
+import { settle } from '../../support/hand-clock.ts';
+import { benchOf } from '../../support/job-bench.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
-const log = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 const deletedAt = '2026-01-01T00:00:30Z';
 const taskOf = (run48: string) => encodeTaskId({ run48, round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });
 const [own, shared, foreign] = [taskOf('00000000000a'), taskOf('00000000000b'), 'a-celery-client-s'];
@@ -19,33 +19,31 @@ async function watch(
   podDeletedAt: string | undefined,
   held: readonly string[] = [own],
 ) {
-  const clock = new HandClock();
   const revoked: string[][] = [];
   const told: string[] = [];
   let takenBack = 0;
-  let listener: (change: DepthChange) => void = () => undefined;
   const pod = { metadata: { name: 'w-1', uid: 'u', ...(podDeletedAt && { deletionTimestamp: podDeletedAt }) } };
   const broker = {
     heldIds: () => Promise.resolve(takenBack > 0 ? [] : held),
     takeBack: () => Promise.resolve((takenBack += 1)),
     revoke: (ids: ReadonlySet<string>) => Promise.resolve(void revoked.push([...ids])),
   };
-  const unwanted = new UnwantedTasks({
-    connections: { get: () => ({ state: 'Ready', connection: { ref, broker } }) },
-    depths: { subscribe: (each: typeof listener) => ((listener = each), () => undefined) },
-    pods: { group: () => [pod] },
-    workflows: { list: () => [workflowOf('other', deletedAt, '00000000000b')] },
-    namespaceDeletedAt: () => Promise.resolve(namespaceDeletedAt),
-    log,
-    timers: { nowMs: () => clock.nowMs() },
-  } as unknown as UnwantedTasksOptions);
-  unwanted.subscribe((namespace) => told.push(namespace));
-  const taken = [{ podUid: 'u', incarnation: 1, queue: 'q', count: 3 }];
+  const unwanted = new DeletedNamespaces();
+  const workflows = { list: () => [workflowOf('other', deletedAt, '00000000000b')] };
+  const namespace = JSON.stringify({ metadata: { deletionTimestamp: namespaceDeletedAt } });
+  const bench = benchOf(
+    { stopUnwantedTasks },
+    {
+      ...{ deletedNamespaces: unwanted, reflectors: { pods: { group: () => [pod] }, workflows } },
+      ...{ client: { call: () => Promise.resolve(namespace) }, objectless: { list: () => [] } },
+    },
+  );
+  unwanted.subscribe((name) => told.push(name));
+  bench.open({ ref, broker });
   for (let s = 0; s < 15; s += 1) {
-    const reading = { waiting: new Map<string, number>(), held: new Map<string, number>(), taken, leases: [] };
-    listener({ ref, reading, queues: new Set(), podUids: new Set() } as unknown as DepthChange);
+    bench.read(ref, { taken: [{ podUid: 'u', incarnation: 1, queue: 'q', count: 3 }] });
     await settle(2);
-    await clock.turn(1_000);
+    await bench.clock.turn(1_000);
   }
   return { unwanted, revoked, told, takenBack };
 }

@@ -29,7 +29,13 @@ import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
 import type { Copy } from '#operator/shares/own-share.ts';
 import { allNamespaces, type Share } from '#operator/shares/share.ts';
-import { openTermParts } from '#operator/term-parts.ts';
+import { ConnectionBoard } from '#operator/connections/connection-board.ts';
+import { Depths } from '#operator/depths/depths.ts';
+import { LiveCapacity } from '#operator/depths/live-capacity.ts';
+import type { JobDeps } from '#operator/maintenance/job.ts';
+import { jobs } from '#operator/maintenance/jobs.ts';
+import { runJobs } from '#operator/maintenance/run-jobs.ts';
+import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
 import { poolSetups, type PoolPorts } from '../pools/pool-ports.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
@@ -113,7 +119,7 @@ interface Shared {
   readonly parts: Parts;
 }
 
-type Parts = Pick<ControllerDeps, 'engines' | 'depths' | 'stalled' | 'stuckPools'> & { close(): void };
+type Parts = Pick<ControllerDeps, 'engines' | 'depths' | 'stalled' | 'stuckPools'>;
 
 /** One operator process: the product's reflector, controller and engines, and its own view of who leads. */
 export class SimulatedOperator {
@@ -274,6 +280,9 @@ export class SimulatedOperator {
     const parts = this.#parts(signal, { connections, reflectors, timers });
     const usual = { ...this.#deps({ connections, reflectors, timers, parts }, signal), share };
     const deps = takesCanvases ? this.#withCanvases(usual, timers, signal) : usual;
+    const { readDepths, tellEngines, findStalledQueues, returnLostMessages, answerUnknownTasks } = jobs;
+    const ofPools = { readDepths, tellEngines, findStalledQueues, returnLostMessages, answerUnknownTasks };
+    if (pool !== undefined) runJobs(ofPools, deps as JobDeps);
     const setups = [
       ...(pool === undefined ? [] : poolSetups),
       createWorkflowController,
@@ -296,33 +305,22 @@ export class SimulatedOperator {
       ...{ ...deps, timers, isLeading: () => !term.aborted && this.#isCertain() },
       storeOn: () => Promise.resolve(linkedObjectless(home, this.#linkTo(home, failures.broker))),
     });
-    const canvasResultsOn = (): ResultStore =>
+    const resultsOn = (): ResultStore =>
       linkedResults(home, this.#linkTo(home, failures.results), hints.subscriptionOf(this.actor));
-    return { ...deps, objectless, canvasResultsOn, depths: canvasDepths(broker, timers, term) };
+    return { ...deps, objectless, ports: { ...deps.ports, resultsOn }, depths: canvasDepths(broker, timers, term) };
   }
 
   #parts(term: AbortSignal, shared: Pick<Shared, 'connections' | 'reflectors' | 'timers'>): Parts {
     const { log, pool } = this.#around;
     const isLeading = (): boolean => !term.aborted && this.#isCertain();
-    const common = { log, payloadLimits: defaultPayloadLimits, defaultImage: 'worker', isLeading };
-    if (pool !== undefined) {
-      const connections = shared.connections;
-      const ports = {
-        ...pool.termPorts(this.actor, (server) => this.#linkTo(server, failures.broker)),
-        engineOn: (_: unknown, capacityOf: RunPorts['capacityOf']) =>
-          this.#engine({ ...this.#ports(term), capacityOf }),
-      };
-      return openTermParts({ ...common, ...shared, connections, ports });
-    }
+    const [depths, nowMs] = [new Depths(), (): number => shared.timers.nowMs()];
+    const live = pool && new LiveCapacity({ ...shared, readingOf: (ref) => depths.get(ref), nowMs });
     const engines = new EngineRegistry({
-      ...common,
-      timers: shared.timers,
-      capacityOf: (_, queue) => this.#around.capacityOf(queue),
-      engineOn: () => this.#engine(this.#ports(term)),
+      ...{ log, payloadLimits: defaultPayloadLimits, isLeading, timers: shared.timers },
+      capacityOf: ({ ref }, queue) => (live ? live.capacityOf(ref, queue) : this.#around.capacityOf(queue)),
+      engineOn: (_, capacityOf) => this.#engine({ ...this.#ports(term), ...(live && { capacityOf }) }),
     });
-    const stalled = new StalledQueues({ subscribe: () => () => undefined }, () => shared.timers.nowMs());
-    const depths = undefined as unknown as ControllerDeps['depths'];
-    return { engines, depths, stalled, stuckPools: new StuckPools(), close: () => engines.close() };
+    return { engines, depths, stalled: new StalledQueues(nowMs), stuckPools: new StuckPools() };
   }
 
   #deps({ connections, reflectors, timers, parts }: Shared, term: AbortSignal): ControllerDeps {
@@ -331,6 +329,13 @@ export class SimulatedOperator {
     const fakes = {
       client: this.#client,
       connections,
+      ports: this.#around.pool?.termPorts(this.actor, (server) => this.#linkTo(server, failures.broker)),
+      ...{
+        silent: new ConnectionBoard(),
+        brokerFacts: new ConnectionBoard(),
+        valueStoreTroubles: new ConnectionBoard(),
+      },
+      deletedNamespaces: new DeletedNamespaces(),
       events: { recordEvent: (note: EventNote) => this.#record(note) },
       config: { showResults, payloadLimits: defaultPayloadLimits, workerImage: 'worker', memoryBytes: 2 ** 30 },
     };
@@ -402,6 +407,6 @@ async function ended({ controller, controllers, parts, connections, objectless }
   objectless?.close();
   await Promise.all(controllers.map(({ running }) => running.close()));
   await Promise.all(controllers.map(({ setup }) => setup.close()));
-  parts.close();
+  parts.engines.close();
   connections.close();
 }

@@ -5,7 +5,7 @@ import { AttemptFolder } from '#operator/attempts/attempt-folder.ts';
 import { ObservedAttempts } from '#operator/attempts/observed-attempts.ts';
 import type { OpenConnection } from '#operator/connections/connection-state.ts';
 import { openCosts } from '#operator/cost/open-costs.ts';
-import type { DepthChange } from '#operator/depths/depth-poller.ts';
+import type { DepthChange } from '#operator/depths/depths.ts';
 import type { DepthReading } from '#operator/depths/depth-reading.ts';
 import { openReflectors, type Reflectors } from '#operator/observed/reflectors.ts';
 import type { KubeClient } from '#io/kube/client.ts';

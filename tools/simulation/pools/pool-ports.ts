@@ -1,7 +1,7 @@
 import type { ControllerDeps, ControllerSetup } from '#operator/controllers/controller-deps.ts';
 import { createTaskQueueController } from '#operator/controllers/task-queue/task-queue.ts';
 import { createWorkerPoolController } from '#operator/controllers/worker-pool/worker-pool-setup.ts';
-import type { TermSurroundings } from '#operator/term-parts.ts';
+import type { TermPorts } from '#operator/term-ports.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Link } from '../kernel/link.ts';
@@ -22,6 +22,6 @@ export type PoolBroker = Pick<
 /** What an operator needs that scales a pool. */
 export interface PoolPorts {
   /** How one operator reads depths. */
-  termPorts(client: Actor, linkTo: (server: FakeRedis) => Link): NonNullable<TermSurroundings['ports']>;
+  termPorts(client: Actor, linkTo: (server: FakeRedis) => Link): Pick<TermPorts, 'readDepths' | 'pollEveryMs'>;
   brokerOver(toBroker: Link): PoolBroker;
 }

@@ -2,9 +2,9 @@ import type { TakenMessages } from '#io/brokers/broker-depths.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import type { DepthQuestion, DepthReader } from '#operator/depths/depth-poller.ts';
+import type { DepthQuestion, DepthReader } from '#operator/depths/depth-reader.ts';
 import type { DepthReading } from '#operator/depths/depth-reading.ts';
-import type { TermSurroundings } from '#operator/term-parts.ts';
+import type { TermPorts } from '#operator/term-ports.ts';
 import type { WorkerFleet } from '../actors/worker-fleet.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
@@ -192,13 +192,13 @@ export class PoolWorld implements PoolPorts {
     return new Violation('P8', `the pool does not come to rest: ${this.judge.describe(this.cluster.pods)}`);
   }
 
-  termPorts(client: Actor, linkTo: (server: FakeRedis) => Link): NonNullable<TermSurroundings['ports']> {
+  termPorts(client: Actor, linkTo: (server: FakeRedis) => Link): Pick<TermPorts, 'readDepths' | 'pollEveryMs'> {
     const { broker, home } = this.#world;
     const toBroker = linkTo(broker);
     const toHome = broker === home ? toBroker : linkTo(home);
     return {
       pollEveryMs: this.#swarm.pollEveryMs,
-      read: this.#plant((_, question) => this.#read(question, { client, toBroker, toHome })),
+      readDepths: this.#plant((_, question) => this.#read(question, { client, toBroker, toHome })),
     };
   }
 

@@ -12,6 +12,7 @@ import { runController, type Controller } from '#operator/control/controller.ts'
 import { createCronWorkflowController } from '#operator/controllers/cron-workflow/cron-workflow-setup.ts';
 import type { ScheduleDeps } from '#operator/controllers/cron-workflow/schedule-deps.ts';
 import { isUnlisted, onListed } from '#operator/controllers/workflow/scheduled-runs.ts';
+import { allNamespaces } from '#operator/shares/share.ts';
 import { linkedKubeClient, type LinkedKubeClientOptions } from '../servers/linked-kube-client.ts';
 
 export interface YearOperatorOptions extends LinkedKubeClientOptions {
@@ -45,7 +46,15 @@ export function startYearOperator(options: YearOperatorOptions): void {
   void Promise.all(copies.map(({ synced }) => synced)).then(() => {
     const clock = timeline.clockOf(actor, clockOffsetMs);
     const events = { recordEvent: () => undefined };
-    const setup = createCronWorkflowController({ client, reflectors, log, events, timers, nowMs: () => clock.nowMs() });
+    const setup = createCronWorkflowController({
+      client,
+      reflectors,
+      log,
+      events,
+      timers,
+      share: allNamespaces,
+      nowMs: () => clock.nowMs(),
+    });
     const loop = { concurrency: setup.concurrency, log, signal, timers };
     setup.wire(runController(setup.controller, loop));
     const beginning = runController(beginner(client, reflectors), loop);

@@ -1,19 +1,14 @@
-import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject, ObjectName } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
-import { processTimers, rest } from '#io/process-timers.ts';
 import type { Config } from '../config.ts';
 import type { ConnectionRegistry } from '../connections/connection-registry.ts';
 import { connectionKeyOf, failureOf, type ConnectionRef } from '../connections/connection-state.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import { queuesOf, wireNameOf } from '../observed/routed-queue.ts';
 import type { Share } from '../shares/share.ts';
-
-const LOOK_EVERY_MS = 1_000;
-const AFTER_FAILURE_MS = 10_000;
 
 interface ConfigMap extends KubeObject {
   /** `<namespace>_<connection>` → the wire names of its queues, one a line. */
@@ -28,7 +23,14 @@ export interface RememberingParts {
   readonly config: Pick<Config, 'namespace' | 'leaseName' | 'watchNamespaces'>;
   readonly connections: Pick<ConnectionRegistry, 'get'>;
   readonly reflectors: Pick<Reflectors, 'taskQueues'>;
-  readonly log: Log;
+}
+
+interface Remembered {
+  readonly ref: ConnectionRef;
+  /** Wire names. Their user removes a queue that has no TaskQueue and no messages. */
+  readonly queues: Set<string>;
+  /** Those of them whose schedule this term has turned off for lack of a TaskQueue. */
+  readonly retired: Set<string>;
 }
 
 /**
@@ -37,40 +39,28 @@ export interface RememberingParts {
  * TaskQueue was deleted while no operator ran.
  */
 export class RememberedQueues {
-  readonly #entries = new Map<string, { readonly ref: ConnectionRef; readonly queues: Set<string> }>();
+  readonly #entries = new Map<string, Remembered>();
   /** The namespaces that the term has gained since it read the ConfigMap. */
   readonly #gained = new Set<string>();
   /** Our part of the ConfigMap. Undefined before the first reading, and empty while it is not known. */
   #stored: string | undefined;
 
-  /** The set itself. Its user removes a queue that has no TaskQueue and no messages. */
-  of(ref: ConnectionRef): Set<string> {
-    const entry = this.#entries.get(connectionKeyOf(ref)) ?? { ref, queues: new Set() };
+  of(ref: ConnectionRef): Remembered {
+    const entry = this.#entries.get(connectionKeyOf(ref)) ?? { ref, queues: new Set(), retired: new Set() };
     this.#entries.set(connectionKeyOf(ref), entry);
-    return entry.queues;
+    return entry;
+  }
+
+  gain(namespaces: ReadonlySet<string>): void {
+    for (const namespace of namespaces) this.#gained.add(namespace);
   }
 
   /**
-   * Takes over what earlier operators stored in the ConfigMap, and stores each change, until the signal aborts. All
-   * operators use one ConfigMap, and each changes only the keys of its own namespaces.
+   * Takes over what earlier operators stored in the ConfigMap, and stores what has changed. All operators use one
+   * ConfigMap, and each changes only the keys of its own namespaces.
    */
   async keep(parts: RememberingParts, signal: AbortSignal): Promise<void> {
-    const stop = parts.share.onGain((namespaces) => {
-      for (const namespace of namespaces) this.#gained.add(namespace);
-    });
-    for (let hasWarned = false; !signal.aborted;) {
-      let restMs = LOOK_EVERY_MS;
-      try {
-        if (this.#gained.size > 0 || textOf(this.#look(parts)) !== this.#stored) await this.#agree(parts, signal);
-        hasWarned = false;
-      } catch (err) {
-        const message = `the names of queues could not be kept in ConfigMap ${placeOf(parts.config).name}, so a TaskQueue that is deleted while no operator runs may leave scheduled messages in Redis; trying again`;
-        if (!hasWarned) parts.log.warn({ err }, message);
-        [restMs, hasWarned] = [AFTER_FAILURE_MS, true];
-      }
-      await rest(processTimers, restMs, signal).catch(() => undefined);
-    }
-    stop();
+    if (this.#gained.size > 0 || textOf(this.#look(parts)) !== this.#stored) await this.#agree(parts, signal);
   }
 
   /** Reads the ConfigMap, and writes it if our part differs. The next look tries again if another operator wrote first. */
@@ -93,7 +83,7 @@ export class RememberedQueues {
       if (ref.namespace === '' || ref.name === '' || !(isFirst || this.#gained.has(ref.namespace))) continue;
       if (isWatched(ref.namespace, config)) share.needs(ref.namespace);
       if (!share.has(ref.namespace)) continue;
-      for (const queue of lines.split('\n')) if (queue !== '') this.of(ref).add(queue);
+      for (const queue of lines.split('\n')) if (queue !== '') this.of(ref).queues.add(queue);
     }
     this.#gained.clear();
   }
@@ -102,7 +92,7 @@ export class RememberedQueues {
   #look({ reflectors, connections, config, share }: RememberingParts): Rows {
     for (const queue of reflectors.taskQueues.list()) {
       const { namespace } = queue.metadata;
-      if (share.has(namespace)) this.of({ namespace, name: queue.spec.connection }).add(wireNameOf(queue));
+      if (share.has(namespace)) this.of({ namespace, name: queue.spec.connection }).queues.add(wireNameOf(queue));
     }
     for (const { ref, queues } of this.#entries.values()) {
       if (queues.size === 0 || !isWatched(ref.namespace, config) || queuesOf(reflectors, ref).length > 0) continue;
@@ -128,7 +118,7 @@ function isWatched(namespace: string, { watchNamespaces }: RememberingParts['con
   return watchNamespaces.length === 0 || watchNamespaces.includes(namespace);
 }
 
-function placeOf({ namespace, leaseName }: RememberingParts['config']): ObjectName {
+export function placeOf({ namespace, leaseName }: RememberingParts['config']): ObjectName {
   return { namespace, name: `${leaseName}-queues` };
 }
 

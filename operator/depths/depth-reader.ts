@@ -1,0 +1,26 @@
+import type { DepthsWanted } from '#io/brokers/broker-depths.ts';
+import { readHeld } from '#io/runs/redis/read-held.ts';
+import type { OpenConnection } from '../connections/connection-state.ts';
+import type { DepthReading } from './depth-reading.ts';
+
+/** What a reading has to cover. */
+export interface DepthQuestion extends DepthsWanted {
+  /**
+   * The number of tasks that the engine holds back, by queue. Undefined while it has not taken over all runs. Until then
+   * the ledger in Redis is read, in which the previous operator recorded them.
+   */
+  readonly held: ReadonlyMap<string, number> | undefined;
+}
+
+/** Reads everything or rejects, so that a reading is never incomplete. */
+export type DepthReader = (connection: OpenConnection, question: DepthQuestion) => Promise<DepthReading>;
+
+export const readFromBroker: DepthReader = async ({ broker, results, settings }, { queues, podUids, held: told }) => {
+  const [depths, held] = await Promise.all([
+    broker.readDepths({ queues, podUids }),
+    told === undefined
+      ? readHeld(results, settings.resultKeyPrefix, queues)
+      : new Map(queues.map((queue) => [queue, told.get(queue) ?? 0])),
+  ]);
+  return { ...depths, held };
+};

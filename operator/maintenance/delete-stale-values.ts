@@ -1,0 +1,84 @@
+import { errorText } from '#core/base/error-text.ts';
+import { runUidOf } from '#core/resources/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import { isCacheFolder, runOfFolder } from '#core/celery/large-value.ts';
+import { nameOf } from '#io/kube/object.ts';
+import { afterlifeSeconds } from '#io/runs/run-keys.ts';
+import { BookedValueStore, ValueBooks } from '#io/values/redis/value-books.ts';
+import { CachedValues } from '#io/cache/redis/cached-values.ts';
+import { objectStoreOf } from '../connections/object-store-of.ts';
+import { isLive } from '../controllers/workflow/workflow-settings.ts';
+import type { ConnectionWork, Job, JobDeps, JobScope } from './job.ts';
+
+const lookEveryMs = 5 * 60_000;
+/** Many Workflows may be deleted at about the same time, and a look may list them all. One look serves them all. */
+const gatherMs = 5_000;
+
+/**
+ * Deletes the large values of runs that nobody needs any more: their Workflow is gone, or ended so long ago that nothing
+ * of the run is kept. Looks when a connection opens, after a Workflow was deleted, and every few minutes. So it also
+ * finds what was left while no operator ran.
+ */
+export const deleteStaleValues: Job = (deps, scopesIn) => ({
+  close: deps.reflectors.workflows.subscribe(({ key, object }) => {
+    if (object === undefined) for (const scope of scopesIn(nameOf(key).namespace)) scope.runWithin(gatherMs);
+  }),
+  onConnection: (scope) => (scope.connection.settings.values === undefined ? undefined : deleteOn(scope, deps)),
+});
+
+function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): ConnectionWork {
+  const { config, log, nowMs } = deps;
+  const books = new ValueBooks(connection.results, connection.settings.resultKeyPrefix);
+  const cached = new CachedValues(connection.results, connection.settings.resultKeyPrefix);
+  const objects = objectStoreOf(connection, config);
+  const store = objects === undefined ? undefined : new BookedValueStore(objects, books);
+  let usersAtMs = -Infinity;
+  const look = async (): Promise<void> => {
+    const folders = await books.runs();
+    for (const folder of await staleFolders(cached, folders, deps)) {
+      if (isCacheFolder(folder)) await cached.forget(folder);
+      // The operator mounts no volumes of users. The next worker that runs deletes the values there.
+      await (store?.removeRun(folder) ?? books.leaveToWorkers(folder));
+    }
+    // This reads the users of every cached value, so the looks that follow deleted Workflows leave it out.
+    if (nowMs() - usersAtMs < lookEveryMs - gatherMs) return;
+    usersAtMs = nowMs();
+    await cached.dropStaleUsers(folders.filter(isCacheFolder), (runs) => staleRuns(runs, deps));
+  };
+  const message = 'large values that nobody needs could not be deleted; trying again in some minutes';
+  runWithin(gatherMs);
+  return {
+    run: async () => {
+      await look().catch((error: unknown) => log.warn({ ...connection.ref, error: errorText(error) }, message));
+      return lookEveryMs;
+    },
+  };
+}
+
+/** The folder of a cached task is needed by its entry, by the run that made it, and by those that took it from there. */
+async function staleFolders(
+  cached: CachedValues,
+  folders: readonly string[],
+  deps: JobDeps,
+): Promise<readonly string[]> {
+  const users = await cached.withoutEntry(folders.filter(isCacheFolder));
+  const open = folders.filter((folder) => !isCacheFolder(folder) || users.has(folder));
+  const runsOf = (folder: string): readonly string[] => [runOfFolder(folder), ...(users.get(folder) ?? [])];
+  const stale = new Set(await staleRuns([...new Set(open.flatMap(runsOf))], deps));
+  return open.filter((folder) => runsOf(folder).every((run) => stale.has(run)));
+}
+
+async function staleRuns(
+  runs: readonly string[],
+  { reflectors, objectless, nowMs }: JobDeps,
+): Promise<readonly string[]> {
+  const isNeeded = (workflow: Workflow): boolean =>
+    isLive(workflow) || !(nowMs() - Date.parse(workflow.status?.finishedAt ?? '') > afterlifeSeconds * 1_000);
+  const without = (workflows: readonly Workflow[], among: readonly string[]): readonly string[] => {
+    const needed = new Set(workflows.filter(isNeeded).map(runUidOf));
+    return among.filter((run) => !needed.has(run));
+  };
+  const unknown = [...(await objectless.without(without(reflectors.workflows.list(), runs), 'Any'))];
+  // The local copy may lack a Workflow that has just been created, or that another operator drives.
+  return unknown.length === 0 ? [] : without(await reflectors.workflows.listAfresh(), unknown);
+}

@@ -1,0 +1,31 @@
+import { parseDurationMs } from '#core/base/duration.ts';
+import { limits } from '#core/base/limits.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { OpenConnection } from '../connections/connection-state.ts';
+import { wireNameOf } from '../observed/routed-queue.ts';
+import type { Job } from './job.ts';
+
+/** Drops the dead letters that TaskQueues no longer want to keep (`deadLetters`). */
+export const dropOldDeadLetters: Job = ({ log, nowMs }) => ({
+  onConnection: ({ connection, queues, attempt }) => ({
+    everyMs: 30_000,
+    run: async () => {
+      for (const queue of queues()) {
+        const about = { ...connection.ref, queue: queue.metadata.name };
+        await attempt({ message: 'old dead letters could not be dropped; trying again', about }, async () => {
+          const dropped = await dropFrom(connection, queue, nowMs());
+          if (dropped > 0) log.info({ ...about, dropped }, 'dead letters were dropped, as the TaskQueue asks for');
+        });
+      }
+    },
+  }),
+});
+
+async function dropFrom({ broker }: OpenConnection, queue: TaskQueue, nowMs: number): Promise<number> {
+  const { deadLetters } = queue.spec;
+  if (deadLetters === undefined) return 0;
+  const { maxKept: most = limits.deadLetters, ttl = '' } = deadLetters;
+  const lifeMs = parseDurationMs(ttl);
+  const sinceMs = lifeMs === undefined ? undefined : nowMs - lifeMs;
+  return broker.contentsOf(wireNameOf(queue)).dead.dropOld({ most, sinceMs });
+}

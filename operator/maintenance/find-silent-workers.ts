@@ -1,0 +1,118 @@
+import type { DepthReading } from '../depths/depth-reading.ts';
+import { isNodeLost } from '../observed/lost-node.ts';
+import type { Pod } from '../observed/observed-objects.ts';
+import { isEndedPod } from '../observed/pod-facts.ts';
+import { podUidGroup } from '../observed/reflectors.ts';
+import type { SilentWorker } from '../observed/silent-worker.ts';
+import { isWorkerDown } from '../observed/worker-end.ts';
+import type { Job, JobDeps, JobScope } from './job.ts';
+
+/** A lease expires this long after its last renewal. */
+const leaseMs = 10_000;
+/** How long a worker is silent before this is shown. A container that restarts is silent for a moment. */
+const toldAfterMs = 15_000;
+/** How long a worker and its node must both be silent before the messages go back to their queues. */
+const givenUpAfterMs = 60_000;
+const lookEveryMs = 5_000;
+
+interface Watch {
+  readonly sinceMs: number;
+  readonly sinceClockMs: number;
+  lookedAtMs: number;
+  lostSinceMs?: number | undefined;
+  shown?: SilentWorker;
+}
+
+/**
+ * Finds workers whose lease has expired and that still have messages. Kubernetes keeps the pods of a vanished node
+ * until somebody deletes the node. Their messages go back to the queues earlier: when node and worker have both been
+ * silent for a minute.
+ */
+export const findSilentWorkers: Job = (deps) => ({
+  onConnection: (scope) => {
+    const { timers, nowMs: clockMs, silent } = deps;
+    // By the UID of the pod.
+    const watches = new Map<string, Watch>();
+    const show = (): void => {
+      const shown = [...watches.values()].flatMap((watch) => watch.shown ?? []);
+      scope.note(silent, shown.length === 0 ? undefined : shown);
+    };
+    const look = (uid: string, pod: Pod, nowMs: number): void => {
+      const watch = watches.get(uid) ?? {
+        sinceMs: nowMs - leaseMs,
+        sinceClockMs: clockMs() - leaseMs,
+        lookedAtMs: -Infinity,
+      };
+      watches.set(uid, watch);
+      if (nowMs - watch.sinceMs < toldAfterMs || nowMs - watch.lookedAtMs < lookEveryMs) return;
+      watch.lookedAtMs = nowMs;
+      const message = 'could not find out about a silent worker; trying again';
+      void scope.attempt({ message, about: placeOf(pod) }, async () => {
+        if (await examine(pod, watch, scope, deps)) show();
+      });
+    };
+    return {
+      see: ({ reading }) => {
+        // A worker reports by writing to Redis. While Redis refuses writes, silence means nothing.
+        const pods = silentPodsIn(scope.takesWrites() ? reading : undefined, scope, deps);
+        for (const [uid, { shown }] of watches)
+          if (!pods.has(uid) && watches.delete(uid) && shown !== undefined) show();
+        for (const [uid, pod] of pods) look(uid, pod, timers.nowMs());
+      },
+    };
+  },
+});
+
+/**
+ * By UID. `returnLostMessages` looks after workers that have ended. Pods of other namespaces that share this Redis are
+ * examined with their own connections.
+ */
+function silentPodsIn(
+  reading: DepthReading | undefined,
+  { connection }: JobScope,
+  { reflectors }: JobDeps,
+): ReadonlyMap<string, Pod> {
+  const speaking = new Set(reading?.leases.map(({ podUid }) => podUid));
+  const pods = new Map<string, Pod>();
+  for (const { podUid } of reading?.taken ?? []) {
+    const [pod] = speaking.has(podUid) ? [] : reflectors.pods.group(podUidGroup(podUid));
+    if (pod?.metadata.namespace === connection.ref.namespace && !isEndedPod(pod) && !isWorkerDown(pod))
+      pods.set(podUid, pod);
+  }
+  return pods;
+}
+
+/** Takes the messages back if it is time. Resolves to whether the worker is to be shown differently. */
+async function examine(
+  pod: Pod,
+  watch: Watch,
+  { connection: { broker } }: JobScope,
+  { timers, log }: JobDeps,
+): Promise<boolean> {
+  const [{ uid = '', deletionTimestamp }, who, { sinceMs, sinceClockMs }] = [pod.metadata, placeOf(pod), watch];
+  watch.lostSinceMs = isNodeLost(pod) ? (watch.lostSinceMs ?? timers.nowMs()) : undefined;
+  const atMs = givenUpAtMs(watch);
+  if (atMs !== undefined && atMs <= timers.nowMs()) {
+    const messages = await broker.takeBack(uid);
+    log.warn({ ...who, messages }, 'handed back what a worker held that vanished with its node');
+    return false;
+  }
+  // Older launchers stop reporting while they finish their tasks. The kubelet ends a stopping pod in any case.
+  const taskIds = atMs === undefined && deletionTimestamp !== undefined ? [] : await broker.heldIds(uid);
+  const [before, clockAtMs] = [watch.shown, atMs === undefined ? undefined : sinceClockMs + atMs - sinceMs];
+  watch.shown = { pod: who.pod, node: who.node, sinceMs: sinceClockMs, givenUpAtMs: clockAtMs, taskIds };
+  return !isAlike(before, watch.shown);
+}
+
+/** When both will have been silent for long enough. Undefined while the node responds. */
+function givenUpAtMs({ sinceMs, lostSinceMs }: Watch): number | undefined {
+  return lostSinceMs === undefined ? undefined : Math.max(sinceMs, lostSinceMs) + givenUpAfterMs;
+}
+
+function isAlike(before: SilentWorker | undefined, now: SilentWorker): boolean {
+  return before?.givenUpAtMs === now.givenUpAtMs && before?.taskIds.join() === now.taskIds.join();
+}
+
+function placeOf({ metadata: { name, namespace = '' }, spec }: Pod) {
+  return { namespace, pod: name, node: spec?.nodeName ?? '' };
+}

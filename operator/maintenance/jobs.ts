@@ -1,0 +1,39 @@
+import { answerUnknownTasks } from './answer-unknown-tasks.ts';
+import { checkValueStore } from './check-value-store.ts';
+import { copyPastRuns } from './copy-past-runs.ts';
+import { deleteStaleValues } from './delete-stale-values.ts';
+import { dropOldDeadLetters } from './drop-old-dead-letters.ts';
+import { findSilentWorkers } from './find-silent-workers.ts';
+import { foldRecords } from './fold-records.ts';
+import type { Job } from './job.ts';
+import { findStalledQueues, readDepths, tellEngines } from './read-depths.ts';
+import { readQueueFacts } from './read-queue-facts.ts';
+import { readdressStalled } from './readdress-stalled.ts';
+import { recordTrends } from './record-trends.ts';
+import { releaseDueMessages } from './release-due-messages.ts';
+import { rememberQueues } from './remember-queues.ts';
+import { returnLostMessages } from './return-lost-messages.ts';
+import { stopUnwantedTasks } from './stop-unwanted-tasks.ts';
+import { unregisterLostDataApi } from './unreachable-data-api.ts';
+
+/** Everything that a leader does in the background. The jobs see each reading in this order, and before the controllers. */
+export const jobs = {
+  readDepths,
+  tellEngines,
+  findStalledQueues,
+  returnLostMessages,
+  findSilentWorkers,
+  stopUnwantedTasks,
+  answerUnknownTasks,
+  readdressStalled,
+  releaseDueMessages,
+  readQueueFacts,
+  checkValueStore,
+  deleteStaleValues,
+  dropOldDeadLetters,
+  recordTrends,
+  foldRecords,
+  copyPastRuns,
+  rememberQueues,
+  unregisterLostDataApi,
+} satisfies Readonly<Record<string, Job>>;

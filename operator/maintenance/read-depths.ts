@@ -1,0 +1,62 @@
+import { defined } from '#core/base/defined.ts';
+import type { OpenConnection } from '../connections/connection-state.ts';
+import type { DepthReading } from '../depths/depth-reading.ts';
+import type { DepthChange } from '../depths/depths.ts';
+import { wireNamesOf } from '../observed/routed-queue.ts';
+import type { Job, JobDeps } from './job.ts';
+
+/** With more connections than this, idle ones are read less often, but at least every second. */
+const freeConnections = 10;
+/** The same for an idle connection with more queues than this. A reading costs time for each of them. */
+const freeQueues = 250;
+const idleAfterMs = 5_000;
+
+/** Reads the depths of a connection's queues, with one request. */
+export const readDepths: Job = (deps) => {
+  const { depths, timers, log, ports } = deps;
+  let open = 0;
+  return {
+    onConnection: ({ connection, note }) => {
+      const { ref } = connection;
+      let changedAtMs = timers.nowMs();
+      open += 1;
+      const run = async (): Promise<number> => {
+        try {
+          note(depths, await read(connection, deps));
+        } catch (err) {
+          // The connection registry replaces a broken connection. A refusal, for lack of memory or rights, may pass.
+          log.debug({ ...ref, err }, 'the depth of queues could not be read');
+          note(depths, undefined);
+        }
+        const isIdle = timers.nowMs() - changedAtMs > idleAfterMs;
+        const load = Math.max(open / freeConnections, (depths.get(ref)?.waiting.size ?? 0) / freeQueues);
+        return ports.pollEveryMs * (isIdle ? Math.min(4, Math.max(1, load)) : 1);
+      };
+      const see = ({ reading, queues }: DepthChange): void => {
+        if (reading !== undefined && queues.size > 0) changedAtMs = timers.nowMs();
+      };
+      return { run, see, startsAtOnce: true, close: () => (open -= 1) };
+    },
+  };
+};
+
+async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthReading> {
+  const { reflectors, engines, timers, telemetry, ports } = deps;
+  const { ref } = connection;
+  // The engine is asked before the broker. A task that is sent in between is counted twice instead of not at all.
+  const [held, scheduled] = [engines.held(ref), engines.scheduled(ref)];
+  const podUids = reflectors.pods.group(ref.namespace).flatMap(({ metadata }) => metadata.uid ?? []);
+  const begunAtMs = timers.nowMs();
+  const reading = await ports.readDepths(connection, { queues: wireNamesOf(reflectors, ref), podUids, held });
+  telemetry?.depthsRead(ref.namespace, (timers.nowMs() - begunAtMs) / 1_000);
+  return { ...reading, ...defined({ scheduled }) };
+}
+
+/** Tells the engine of a connection how many messages wait. */
+export const tellEngines: Job = ({ engines }) => ({
+  onConnection: ({ connection }) => ({ see: ({ reading }) => reading && engines.see(connection, reading) }),
+});
+
+export const findStalledQueues: Job = ({ stalled }) => ({
+  onConnection: ({ note }) => ({ see: ({ reading }) => note(stalled, reading) }),
+});

@@ -1,0 +1,40 @@
+import { errorText } from '#core/base/error-text.ts';
+import type { QueueFacts } from '#core/resources/queue-facts.ts';
+import { inFlightOf, type DepthReading } from '../depths/depth-reading.ts';
+import { wireNamesOf } from '../observed/routed-queue.ts';
+import type { Job } from './job.ts';
+
+/** Settings of queues change seldom, and nobody's work waits for them. */
+const everyMs = 10_000;
+/** While a queue is missing that the operator is about to make. */
+const soonMs = 1_000;
+
+/** Asks a broker that has `readQueueFacts`, now and then. */
+export const readQueueFacts: Job = ({ reflectors, depths, brokerFacts }) => ({
+  onConnection: ({ connection: { ref, broker }, note }) => {
+    const { readQueueFacts: read } = broker;
+    if (read === undefined) return undefined;
+    const run = async (): Promise<number> => {
+      const names = wireNamesOf(reflectors, ref);
+      try {
+        const queues = await read(names);
+        note(brokerFacts, { queues, elsewhere: countElsewhere(queues, depths.get(ref)) });
+        return names.every((name) => queues.has(name)) ? everyMs : soonMs;
+      } catch (error) {
+        note(brokerFacts, { unavailable: errorText(error) });
+        return everyMs;
+      }
+    };
+    return { run, startsAtOnce: true };
+  },
+});
+
+function countElsewhere(
+  queues: ReadonlyMap<string, QueueFacts>,
+  reading: DepthReading | undefined,
+): ReadonlyMap<string, number> {
+  if (reading === undefined) return new Map();
+  const count = (queue: string, unacknowledged = 0): number =>
+    Math.max(0, unacknowledged - (inFlightOf(reading, queue) ?? 0));
+  return new Map([...queues].map(([queue, facts]) => [queue, count(queue, facts.unacknowledged)]));
+}

@@ -1,0 +1,23 @@
+import { unservedTaskQueues } from '../observed/unserved-queues.ts';
+import type { Job } from './job.ts';
+
+const message = 'messages could not be moved to where Celery workers take them';
+
+/**
+ * Moves messages with a priority to the Redis lists that the queue's Celery workers read, if no worker takes them. They
+ * may have been sent before the workers started, or before the connection named their lists.
+ */
+export const readdressStalled: Job = ({ stalled, reflectors, log }) => ({
+  onConnection: ({ connection: { broker, ref }, attempt }) => ({
+    see: ({ reading }) => {
+      for (const queue of reading?.unread ?? []) {
+        const onWire = { ref, queueName: queue };
+        if (stalled.isStalled(onWire) !== true || unservedTaskQueues(reflectors, onWire).length === 0) continue;
+        void attempt({ key: queue, message, about: { queue } }, async () => {
+          const moved = await broker.readdress(queue);
+          log.info({ ...ref, queue, moved }, 'messages with a priority were moved to where Celery workers take them');
+        });
+      }
+    },
+  }),
+});

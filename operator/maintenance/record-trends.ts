@@ -1,0 +1,57 @@
+import {
+  poolMeasures,
+  queueMeasures,
+  samplePool,
+  sampleQueue,
+  summarise,
+  type Measure,
+  type Sample,
+} from '#core/trends/measures.ts';
+import { minuteMs } from '#core/trends/trend-text.ts';
+import { TrendStore } from '#io/trends/trend-store.ts';
+import { servingGroup } from '../observed/object-groups.ts';
+import type { Job, JobDeps, JobScope } from './job.ts';
+
+/** The samples of one minute, by the UIDs of the objects. */
+type Gathered = Map<string, { readonly measures: readonly Measure[]; readonly samples: Sample[] }>;
+
+/**
+ * Keeps the numbers in the status of each queue and pool, one point a minute. Nothing is kept for a connection that does
+ * not work, so its charts have a gap.
+ */
+export const recordTrends: Job = (deps) => ({
+  onConnection: (scope) => {
+    const trends = new TrendStore(scope.connection);
+    let recording: { readonly minute: number; readonly gathered: Gathered } | undefined;
+    const store = (minute: number, gathered: Gathered): Promise<void> => {
+      const samples = new Map([...gathered].map(([uid, each]) => [uid, summarise(each.samples, each.measures)]));
+      const message = 'a minute of the charts could not be stored';
+      return scope.attempt({ message }, () => trends.add({ minute, samples }));
+    };
+    return {
+      everyMs: 10_000,
+      run: () => {
+        const minute = Math.floor(deps.nowMs() / minuteMs);
+        if (recording?.minute !== minute) {
+          if (recording !== undefined) void store(recording.minute, recording.gathered);
+          recording = { minute, gathered: new Map() };
+        }
+        gather(recording.gathered, scope, deps);
+      },
+    };
+  },
+});
+
+function gather(gathered: Gathered, scope: JobScope, { reflectors, nowMs }: JobDeps): void {
+  const note = (uid: string, measures: readonly Measure[], sample: Sample): void => {
+    const known = gathered.get(uid);
+    if (known === undefined) gathered.set(uid, { measures, samples: [sample] });
+    else known.samples.push(sample);
+  };
+  const queues = scope.queues();
+  for (const queue of queues) note(queue.metadata.uid, queueMeasures, sampleQueue(queue, nowMs()));
+  const pools = queues.flatMap(({ metadata }) =>
+    reflectors.workerPools.group(servingGroup(metadata.namespace, metadata.name)),
+  );
+  for (const pool of new Set(pools)) note(pool.metadata.uid, poolMeasures, samplePool(pool));
+}

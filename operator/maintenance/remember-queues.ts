@@ -1,0 +1,23 @@
+import type { Job } from './job.ts';
+import { placeOf } from './remembered-queues.ts';
+
+const AFTER_FAILURE_MS = 10_000;
+
+/** Keeps the names of the queues in a ConfigMap, for the next operator. */
+export const rememberQueues: Job = (deps) => {
+  const { remembered, share, config, log, term } = deps;
+  const message = `the names of queues could not be kept in ConfigMap ${placeOf(config).name}, so a TaskQueue that is deleted while no operator runs may leave scheduled messages in Redis; trying again`;
+  let hasWarned = false;
+  const run = async (): Promise<number | undefined> => {
+    try {
+      await remembered.keep(deps, term);
+      hasWarned = false;
+      return undefined;
+    } catch (err) {
+      if (!hasWarned) log.warn({ err }, message);
+      hasWarned = true;
+      return AFTER_FAILURE_MS;
+    }
+  };
+  return { everyMs: 1_000, startsAtOnce: true, run, close: share.onGain((namespaces) => remembered.gain(namespaces)) };
+};

@@ -1,0 +1,92 @@
+import { defined } from '#core/base/defined.ts';
+import type { WorkerEnd } from '#io/brokers/broker.ts';
+import type { Pod } from '../observed/observed-objects.ts';
+import { isEndedPod } from '../observed/pod-facts.ts';
+import { podUidGroup } from '../observed/reflectors.ts';
+import { isWorkerDown, workerEndOf } from '../observed/worker-end.ts';
+import type { ConnectionWork, Job, JobDeps, JobScope } from './job.ts';
+
+interface GonePod {
+  readonly uid: string;
+  readonly end: WorkerEnd;
+  /** The number of the dead worker, if its pod lives on: only this worker and earlier ones of the pod are gone. */
+  readonly upTo?: number | undefined;
+}
+
+/** How long a pod that the cluster does not know may take to appear: the watch may not have reported it yet. */
+const unknownForMs = 3_000;
+/** How many ends of pods are remembered. Fewer pods than this go while a broker is away. */
+const mostEnds = 10_000;
+
+/**
+ * Returns the messages of dead workers to their queues. A pod is gone when it was deleted, or when its containers have
+ * ended for good.
+ *
+ * Pods may also go while no operator watches. So a pod counts as gone if it has claimed messages, the cluster does not
+ * know it, and its worker no longer renews its lease. The same holds for a worker whose container waits to be
+ * restarted: after some crashes that takes minutes, and other workers can run its tasks.
+ *
+ * Arpeggio's own worker returns what an earlier process of its pod held. A Celery worker does not know how, so its
+ * messages go back here as soon as its container has started again.
+ */
+export const returnLostMessages: Job = (deps, scopesIn) => {
+  // How pods ended that the cluster no longer shows, the latest last. The broker may have been away at that time.
+  const ends = new Map<string, WorkerEnd>();
+  const close = deps.reflectors.pods.subscribe(({ object, previous }) => {
+    const pod = object ?? previous;
+    if (pod?.metadata.uid === undefined || (object !== undefined && !isEndedPod(object))) return;
+    const gone = { uid: pod.metadata.uid, end: workerEndOf(pod) };
+    const [oldest] = ends.set(gone.uid, gone.end).keys();
+    if (ends.size > mostEnds && oldest !== undefined) ends.delete(oldest);
+    // A pod serves one connection of its namespace. Which one is no longer known, so all of them are asked; there are few.
+    for (const scope of scopesIn(pod.metadata.namespace ?? '')) void retire(gone, scope, deps);
+  });
+  return { close, onConnection: (scope) => watchHolders(ends, scope, deps) };
+};
+
+function watchHolders(ends: ReadonlyMap<string, WorkerEnd>, scope: JobScope, deps: JobDeps): ConnectionWork {
+  // Since when the pod of a worker with claimed messages has been unknown.
+  const unknownSinceMs = new Map<string, number>();
+  const look = (incarnation: string, nowMs: number): void => {
+    const uid = incarnation.slice(0, incarnation.lastIndexOf('.'));
+    const [pod] = deps.reflectors.pods.group(podUidGroup(uid));
+    const sinceMs = unknownSinceMs.get(incarnation) ?? nowMs;
+    unknownSinceMs.delete(incarnation);
+    if (mayWork(pod)) return;
+    if (nowMs - sinceMs <= unknownForMs) return void unknownSinceMs.set(incarnation, sinceMs);
+    // If nobody saw how a pod ended, its worker counts as `Died`: a task may be the reason.
+    const end = pod === undefined ? (ends.get(uid) ?? 'Died') : workerEndOf(pod);
+    const upTo = pod === undefined || isEndedPod(pod) ? undefined : Number(incarnation.slice(uid.length + 1));
+    // A worker that renews its lease is alive even if its pod cannot be seen, for example outside the cluster.
+    void scope.attempt({ message: 'the lease of a worker could not be read' }, async () => {
+      if (!(await scope.connection.broker.hasLease(incarnation))) await retire({ uid, end, upTo }, scope, deps);
+    });
+  };
+  return {
+    see: ({ reading }) => {
+      // While a broker refuses writes, leases run out. Live workers need a moment afterwards to renew them.
+      const taken = (scope.takesWrites() ? reading?.taken : undefined) ?? [];
+      const holders = new Set(taken.map(({ podUid, incarnation }) => `${podUid}.${String(incarnation)}`));
+      for (const known of unknownSinceMs.keys()) if (!holders.has(known)) unknownSinceMs.delete(known);
+      for (const { podUid: uid, incarnation: upTo, isOver } of taken)
+        if (isOver === true) void retire({ uid, end: 'Died', upTo }, scope, deps);
+      for (const incarnation of holders) look(incarnation, deps.timers.nowMs());
+    },
+  };
+}
+
+/** After a failure the next readings find the messages that are left. */
+function retire({ uid, end, upTo }: GonePod, { connection, attempt }: JobScope, deps: JobDeps): Promise<void> {
+  const message = 'could not return the tasks of a worker that is gone; trying again';
+  return attempt({ key: uid, level: 'warn', message, about: { podUid: uid } }, async () => {
+    const moved = await connection.broker.retire(uid, end, upTo);
+    const worker = deps.reflectors.pods.group(podUidGroup(uid))[0]?.metadata.name;
+    const fields = { ...connection.ref, ...defined({ worker }), podUid: uid, workerEnd: end, messages: moved };
+    if (moved > 0) deps.log.info(fields, 'returned the tasks of a worker that is gone to their queue');
+  });
+}
+
+/** Whether a worker may be running in the pod, as far as the cluster knows. */
+function mayWork(pod: Pod | undefined): boolean {
+  return pod !== undefined && !isEndedPod(pod) && !isWorkerDown(pod);
+}

@@ -1,0 +1,170 @@
+import { DueTimer } from '#io/brokers/due-timer.ts';
+import type { Noting } from '../connections/connection-board.ts';
+import {
+  connectionKeyOf,
+  failureOf,
+  type ConnectionRef,
+  type OpenConnection,
+} from '../connections/connection-state.ts';
+import { queuesOf } from '../observed/routed-queue.ts';
+import type { ConnectionWork, Failure, Job, JobDeps, JobScope, Work } from './job.ts';
+
+type Jobs = Readonly<Record<string, Job>>;
+
+/** Runs the jobs until the term is over. Call it before any connection opens. */
+export function runJobs(jobs: Jobs, deps: JobDeps): void {
+  if (!deps.term.aborted) new JobRunner(deps).start(jobs);
+}
+
+interface Instance {
+  readonly job: string;
+  readonly scope: JobScope;
+  readonly work: ConnectionWork;
+  readonly timer: DueTimer;
+}
+
+/** What runs on one open connection. */
+interface Served {
+  readonly connection: OpenConnection;
+  readonly instances: Instance[];
+  /** Those on which its jobs have noted something. */
+  readonly boards: Set<Noting<never>>;
+}
+
+class JobRunner {
+  readonly #deps: JobDeps;
+  readonly #begunAtMs: number;
+  readonly #starters = new Map<string, (scope: JobScope) => ConnectionWork | undefined>();
+  readonly #served = new Map<string, Served>();
+
+  constructor(deps: JobDeps) {
+    this.#deps = deps;
+    this.#begunAtMs = deps.timers.nowMs();
+  }
+
+  start(jobs: Jobs): void {
+    const { connections, depths, term } = this.#deps;
+    const stops = [
+      connections.subscribe((ref) => this.#follow(ref)),
+      depths.subscribe((change) => {
+        for (const { job, work } of this.#served.get(connectionKeyOf(change.ref))?.instances ?? [])
+          if (work.see !== undefined) this.#guarded(job, change.ref, () => work.see?.(change));
+      }),
+    ];
+    for (const [job, make] of Object.entries(jobs)) {
+      const work = make(this.#deps, (namespace) => this.#scopesOf(job, namespace));
+      if (work === undefined) continue;
+      if (work.onConnection !== undefined) this.#starters.set(job, work.onConnection);
+      const timer = this.#timerOf(job, undefined, () => work);
+      this.#begin(work, timer);
+      stops.push(() => end({ work, timer }));
+    }
+    term.addEventListener('abort', () => {
+      for (const stop of stops) stop();
+      // The boards stay as they are, for controllers that are in the middle of a pass.
+      for (const { instances } of this.#served.values()) instances.forEach(end);
+      this.#served.clear();
+    });
+  }
+
+  #scopesOf(job: string, namespace: string): readonly JobScope[] {
+    return [...this.#served.values()]
+      .filter(({ connection }) => connection.ref.namespace === namespace)
+      .flatMap(({ instances }) => instances.find((each) => each.job === job)?.scope ?? []);
+  }
+
+  #follow(ref: ConnectionRef): void {
+    const [key, state] = [connectionKeyOf(ref), this.#deps.connections.get(ref)];
+    const [known, connection] = [this.#served.get(key), state.state === 'Ready' ? state.connection : undefined];
+    if (known?.connection === connection) return;
+    this.#served.delete(key);
+    known?.instances.forEach(end);
+    for (const board of known?.boards ?? []) board.note(ref, undefined);
+    if (connection === undefined) return;
+    const served: Served = { connection, instances: [], boards: new Set() };
+    this.#served.set(key, served);
+    for (const [job, start] of this.#starters) this.#guarded(job, ref, () => this.#add(job, start, served));
+  }
+
+  #add(job: string, start: (scope: JobScope) => ConnectionWork | undefined, served: Served): void {
+    const timer = this.#timerOf(job, served.connection.ref, () => work ?? {});
+    const scope = this.#scopeOn(served, timer);
+    const work = start(scope);
+    if (work === undefined) return;
+    served.instances.push({ job, scope, work, timer });
+    this.#begin(work, timer);
+  }
+
+  #scopeOn(served: Served, timer: DueTimer): JobScope {
+    const { connections, reflectors } = this.#deps;
+    const { connection, boards } = served;
+    const { ref } = connection;
+    const [key, busy] = [connectionKeyOf(ref), new Set<string>()];
+    const hasEnded = (): boolean => this.#served.get(key) !== served;
+    return {
+      ...{ connection, hasEnded },
+      queues: () => queuesOf(reflectors, ref),
+      takesWrites: () => failureOf(connections.get(ref)) === undefined,
+      runWithin: (delayMs) => timer.within(delayMs),
+      note: (board, found) => {
+        if (hasEnded()) return;
+        boards.add(board);
+        board.note(ref, found);
+      },
+      attempt: async ({ key: what, ...failure }, action) => {
+        if (what !== undefined && busy.has(what)) return;
+        if (what !== undefined) busy.add(what);
+        try {
+          await action();
+        } catch (error) {
+          this.#log(failure, ref, error);
+        }
+        if (what !== undefined) busy.delete(what);
+      },
+    };
+  }
+
+  /** First passes keep the rhythm of the term. So a connection that is opened anew again and again still gets its turn. */
+  #begin({ everyMs, startsAtOnce }: Work, timer: DueTimer): void {
+    if (startsAtOnce === true) timer.now();
+    else if (everyMs !== undefined) timer.within(everyMs - ((this.#deps.timers.nowMs() - this.#begunAtMs) % everyMs));
+  }
+
+  #timerOf(job: string, ref: ConnectionRef | undefined, workOf: () => Work): DueTimer {
+    const onError = (error: unknown): void => this.#log(workOf().failure ?? unexpected(job), ref, error);
+    const release = async (): Promise<number> => {
+      const { run, everyMs } = workOf();
+      // The registry closes a connection for which nobody asks, and tells no listener of it.
+      if (ref !== undefined) this.#deps.connections.get(ref);
+      try {
+        return (await run?.()) ?? everyMs ?? Infinity;
+      } catch (error) {
+        if (everyMs === undefined) throw error;
+        onError(error);
+        return everyMs;
+      }
+    };
+    return new DueTimer({ timers: this.#deps.timers, release, onError });
+  }
+
+  /** A job that falls over does not keep the others from their work. */
+  #guarded(job: string, ref: ConnectionRef, action: () => void): void {
+    try {
+      action();
+    } catch (error) {
+      this.#log(unexpected(job), ref, error);
+    }
+  }
+
+  #log({ message, level, about }: Failure, ref: ConnectionRef | undefined, err: unknown): void {
+    this.#deps.log[level ?? 'debug']({ ...ref, ...about, err }, message);
+  }
+}
+
+function end({ work, timer }: Pick<Instance, 'work' | 'timer'>): void {
+  void timer.stop().then(work.close);
+}
+
+function unexpected(job: string): Failure {
+  return { message: 'a background job failed; trying again', level: 'error', about: { job } };
+}

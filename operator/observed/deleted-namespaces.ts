@@ -1,0 +1,30 @@
+import type { Workflow } from '#core/resources/workflow.ts';
+
+/** The namespaces that were found to be deleted while tasks ran there. */
+export class DeletedNamespaces {
+  readonly #deletedAt = new Map<string, string>();
+  readonly #listeners = new Set<(namespace: string) => void>();
+
+  /**
+   * Whether the Workflow is being deleted with its namespace. Nothing can be created in such a namespace, so a younger
+   * Workflow belongs to a new namespace of the same name.
+   */
+  isGoing({ metadata: { namespace, creationTimestamp } }: Workflow): boolean {
+    const deletedAt = this.#deletedAt.get(namespace);
+    return deletedAt !== undefined && Date.parse(creationTimestamp) <= Date.parse(deletedAt);
+  }
+
+  /** Calls the listener with a namespace that is being deleted. */
+  subscribe(listener: (namespace: string) => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Returns whether this is news. */
+  note(namespace: string, deletedAt: string): boolean {
+    if (this.#deletedAt.get(namespace) === deletedAt) return false;
+    this.#deletedAt.set(namespace, deletedAt);
+    for (const listener of this.#listeners) listener(namespace);
+    return true;
+  }
+}

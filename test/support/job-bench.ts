@@ -1,0 +1,41 @@
+import type { ConnectionRef, ConnectionState } from '#operator/connections/connection-state.ts';
+import type { DepthReading } from '#operator/depths/depth-reading.ts';
+import { Depths } from '#operator/depths/depths.ts';
+import type { Job, JobDeps } from '#operator/maintenance/job.ts';
+import { runJobs } from '#operator/maintenance/run-jobs.ts';
+import { HandClock } from './hand-clock.ts';
+
+/** Runs background jobs with the operator's runner, on connections that a test opens and by a clock that it turns. */
+export function benchOf(jobs: Readonly<Record<string, Job>>, deps: object = {}, clock = new HandClock()) {
+  const [term, depths] = [new AbortController(), new Depths()];
+  const states = new Map<string, ConnectionState>();
+  const listeners = new Set<(ref: ConnectionRef) => void>();
+  const connections = {
+    get: ({ name }: ConnectionRef) => states.get(name) ?? { state: 'Opening' },
+    listReady: () => [...states.values()].flatMap((state) => (state.state === 'Ready' ? state.connection : [])),
+    subscribe: (listener: (ref: ConnectionRef) => void) => (listeners.add(listener), () => listeners.delete(listener)),
+  };
+  const logged: { level: string; message: string; fields: object }[] = [];
+  const levels = ['debug', 'info', 'warn', 'error'].map(
+    (level) => [level, (fields: object, message: string) => logged.push({ level, message, fields })] as const,
+  );
+  const usual = { connections, depths, timers: clock, nowMs: () => clock.nowMs(), term: term.signal };
+  runJobs(jobs, { ...usual, log: Object.fromEntries(levels), ...deps } as unknown as JobDeps);
+  const enter = (ref: ConnectionRef, state: object): void => {
+    states.set(ref.name, state as ConnectionState);
+    for (const listener of listeners) listener(ref);
+  };
+  return {
+    ...{ clock, logged, depths },
+    /** Also for a connection that is open, to give it or take from it a `refusal`. */
+    open: (connection: { readonly ref: ConnectionRef; readonly broker?: object }, refusal?: object) =>
+      enter(connection.ref, { state: 'Ready', connection, refusal }),
+    close: (ref: ConnectionRef) => enter(ref, { state: 'Opening' }),
+    /** Without a reading the depths cannot be read. */
+    read: (ref: ConnectionRef, reading?: Partial<DepthReading>) =>
+      depths.note(ref, reading && { waiting: new Map(), held: new Map(), leases: [], ...reading }),
+    end: () => term.abort(),
+  };
+}
+
+export const refusal = { failure: { reason: 'WritesRefused', message: 'it is full' }, isHome: true };
