@@ -20,13 +20,14 @@ await makeCertificates(binary, pki, [
   { name: 'ann', commonName: 'ann' },
   { name: 'bob', commonName: 'bob' },
 ]);
-const bin = await buildPlugin();
+const bin = mkdtempSync(join(folder, 'bin-'));
+symlinkSync(join(await buildPlugin(), 'kubectl-arpeggio'), join(bin, 'kubectl-arpeggio'));
 symlinkSync(binary, join(bin, 'kubectl'));
 const mocks = await startMocks(pki);
 
 afterAll(() => {
   mocks.stop();
-  for (const each of [folder, dirname(bin)]) rmSync(each, { recursive: true });
+  rmSync(folder, { recursive: true });
 });
 
 function homeWith(files: Case['files']): string {
