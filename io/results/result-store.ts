@@ -5,6 +5,8 @@ export interface ResultWrite {
   readonly text: string;
   /** Celery workers will read this result, so it is also stored where older releases look. */
   readonly isForWorkers?: boolean;
+  /** It gives way to a stored FAILURE or REVOKED, as every write does to a SUCCESS. Default false. */
+  readonly keepsEnd?: boolean;
 }
 
 /** The facts about a stored result that can be read without fetching it. */

@@ -47,6 +47,25 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(await store.read([id])).toEqual([meta('SUCCESS', '1')]);
     });
 
+    test('a write that keeps an end replaces only what is none', async () => {
+      const store = await open();
+      const earlier = ['FAILURE', 'REVOKED', 'RETRY', 'FAILURE'].map((state) => ({
+        id: newId(),
+        text: meta(state, '1'),
+      }));
+      await store.store(earlier);
+      const text = meta('PROGRESS', '2');
+      const later = [...earlier, { id: newId() }].map(({ id }, at) => ({ id, text, keepsEnd: at !== 3 }));
+      expect(await store.store(later)).toEqual([false, false, true, true, true]);
+      expect(await store.read(later.map(({ id }) => id))).toEqual([
+        earlier[0]?.text,
+        earlier[1]?.text,
+        text,
+        text,
+        text,
+      ]);
+    });
+
     test.each(['FAILURE', 'RETRY', 'STARTED', 'PROGRESS'])('%s gives way to what comes', async (earlier) => {
       const store = await open();
       const id = newId();

@@ -58,9 +58,10 @@ export class MemoryResultStore implements ResultStore {
     return { close: () => queueMicrotask(() => this.#listening.delete(listening)) };
   }
 
-  #storeOne({ id, text }: ResultWrite): boolean {
+  #storeOne({ id, text, keepsEnd = false }: ResultWrite): boolean {
     const old = this.#texts.get(id);
-    if (old !== undefined && statusOf(old) === 'SUCCESS') return false;
+    const state = old === undefined ? undefined : statusOf(old);
+    if (state === 'SUCCESS' || (keepsEnd && (state === 'FAILURE' || state === 'REVOKED'))) return false;
     this.#texts.set(id, text);
     queueMicrotask(() => {
       for (const { listener, patterns } of this.#listening) {

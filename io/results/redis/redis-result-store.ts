@@ -175,7 +175,8 @@ export class RedisResultStore implements ResultStore {
   async #storeAt(keyPrefix: string, writes: readonly ResultWrite[]): Promise<readonly boolean[]> {
     const answers = await this.#inParts(writes, (part) => {
       const keys = part.map(({ id }) => keyPrefix + id);
-      return storeResults.run(this.#options.client, keys, [this.#ttl, ...part.map(({ text }) => text)]);
+      const keepEnds = part.map(({ keepsEnd }) => (keepsEnd === true ? '1' : '0')).join('');
+      return storeResults.run(this.#options.client, keys, [this.#ttl, ...part.map(({ text }) => text), keepEnds]);
     });
     return answers.map((answer) => answer === 1);
   }

@@ -25,10 +25,17 @@ local function store(key, ttl, text)
 end
 `;
 
-/** Stores results. KEYS: the results. ARGV: seconds to live, then a text for each key. */
+/** Stores results. KEYS: the results. ARGV: seconds to live, a text for each key, then one text with `1` for each key that keeps any end. */
 export const storeScript = `${storeFunction}
 local answers = {}
-for i, key in ipairs(KEYS) do answers[i] = store(key, ARGV[1], ARGV[i + 1]) end
+local function ended(key)
+  local status = string.match(redis.call('GETRANGE', key, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+  return status == 'FAILURE' or status == 'REVOKED'
+end
+for i, key in ipairs(KEYS) do
+  local isKept = string.sub(ARGV[#ARGV], i, i) == '1' and ended(key)
+  answers[i] = isKept and 0 or store(key, ARGV[1], ARGV[i + 1])
+end
 return answers
 `;
 
