@@ -1,4 +1,4 @@
-import { canonicalJson } from '#core/base/json-text.ts';
+import { stringifyJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { owningLabels } from '#core/resources/worker-labels.ts';
 import { applyObject } from '#io/kube/apply.ts';
@@ -60,7 +60,7 @@ export class DeploymentApplier {
     desired: KubeObject,
     { existing, ownerUid }: { existing: Deployment | undefined; ownerUid: string },
   ): Promise<Result<Deployment, PoolProblem>> {
-    const text = canonicalJson(desired);
+    const text = stringifyJson(desired);
     if (existing !== undefined && this.#stands(text, existing)) return ok(existing);
     if (existing !== undefined && !isOfPool(existing, desired, ownerUid)) return fail(notOurs(desired));
     try {
