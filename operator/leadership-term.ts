@@ -16,7 +16,6 @@ import { jobs } from './maintenance/jobs.ts';
 import { RememberedQueues } from './maintenance/remembered-queues.ts';
 import { runJobs } from './maintenance/run-jobs.ts';
 import { ObjectlessRuns } from './objectless/objectless-runs.ts';
-import { storeOnRedis } from './objectless/store-on-redis.ts';
 import { AskedPools } from './observed/asked-pools.ts';
 import { DeletedNamespaces } from './observed/deleted-namespaces.ts';
 import { aheadGroup } from './observed/object-groups.ts';
@@ -41,7 +40,7 @@ export interface TermOptions extends Pick<
 /** What metrics and the Lease show of a term. */
 export interface TermFacts {
   readonly share: Share;
-  readonly connections: Pick<ConnectionRegistry, 'namespaces'>;
+  readonly connections: Pick<ConnectionRegistry, 'namespaces' | 'listReady'>;
   /** The controllers by name. */
   readonly loops: ReadonlyMap<string, ControllerLoop>;
   /** The Workflow objects, and the live runs that have none. */
@@ -81,16 +80,17 @@ export async function runTerm(
 
 /** What the controllers and jobs of one term share. */
 function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptions): JobDeps {
-  const { client, config, log, reflectors, term, share, timers } = shared;
+  const { client, config, log, reflectors, term, share, timers, ports } = shared;
+  const mayShare = mayShareIn(config.sharedConnections);
   const connections = new ConnectionRegistry(
-    { client, allowedHosts: config.allowedHosts, mayShare: mayShareIn(config.sharedConnections), log, share, timers },
+    { client, allowedHosts: config.allowedHosts, mayShare, log, share, timers, open: ports.open },
     (ref) => queuesOf(reflectors, ref).length > 0,
   );
   const [depths, shares] = [new Depths(), memoryShares(config.memoryBytes)];
   const isLeading = (): boolean => !term.aborted && isCertain();
   const capacity = new LiveCapacity({ reflectors, readingOf: (ref) => depths.get(ref), nowMs: () => timers.nowMs() });
   const engines = new EngineRegistry({
-    ...{ ...shared, isLeading, tracing, cacheConfig: config },
+    ...{ ...shared, isLeading, tracing, cacheConfig: config, engineOn: ports.engineOn },
     ...{ payloadLimits: payloadsWithin(config.payloadLimits, shares), memory: new RunsMemory(shares) },
     capacityOf: ({ ref }, queue) => capacity.capacityOf(ref, queue),
     connectionOf: (ref) => {
@@ -100,10 +100,16 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
   });
   const objectless = new ObjectlessRuns({
     ...{ ...shared, connections, isLeading, engines },
-    storeOn: (connection) => storeOnRedis(client, connection),
+    storeOn: (connection) => ports.objectlessOn(client, connection),
   });
   const history = new RunHistory({
-    ...{ ...shared, connections, bounds: config.history, areCopied: config.historyUrl !== undefined },
+    ...{
+      ...shared,
+      connections,
+      store: ports.pastRuns,
+      bounds: config.history,
+      areCopied: config.historyUrl !== undefined,
+    },
     timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
   });
   return {

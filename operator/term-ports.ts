@@ -1,20 +1,37 @@
+import { randomUUID } from 'node:crypto';
+import { addPastRun, readPastTimes } from '#io/history/redis/redis-history.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { OpenConnection } from './connections/connection-state.ts';
+import { openConnection } from './connections/open-connection.ts';
 import { readFromBroker, type DepthReader } from './depths/depth-reader.ts';
+import { engineOnRedis } from './engines/engine-on-redis.ts';
 import { resultsOnRedis } from './engines/results-on-redis.ts';
+import type { RunHistoryOptions } from './history/run-history.ts';
+import { storeOnRedis } from './objectless/store-on-redis.ts';
 
 /** How a term reaches brokers and Redis. The simulation has its own. */
 export interface TermPorts {
+  readonly open: typeof openConnection;
+  readonly engineOn: typeof engineOnRedis;
+  readonly objectlessOn: typeof storeOnRedis;
+  /** Where the states of canvases are stored for their clients. */
+  readonly resultsOn: (connection: OpenConnection) => ResultStore;
+  readonly pastRuns: RunHistoryOptions['store'];
   readonly readDepths: DepthReader;
   /** The time between two readings of depths. */
   readonly pollEveryMs: number;
-  /** Where the states of canvases are stored for their clients. */
-  readonly resultsOn: (connection: OpenConnection) => ResultStore;
+  /** A text that no other operator makes. */
+  readonly newToken: () => string;
 }
 
 export const realPorts: TermPorts = {
+  open: openConnection,
+  engineOn: engineOnRedis,
+  objectlessOn: storeOnRedis,
+  resultsOn: resultsOnRedis,
+  pastRuns: { add: addPastRun, times: readPastTimes },
   readDepths: readFromBroker,
   // A burst of messages is noticed within this time. One reading costs only about 0.3 ms.
   pollEveryMs: 250,
-  resultsOn: resultsOnRedis,
+  newToken: randomUUID,
 };

@@ -109,11 +109,13 @@ type Texts = readonly (string | null)[];
  */
 export class RecordTurns {
   readonly #client: Redis;
+  readonly #newToken: () => string;
   readonly #keys: readonly [record: string, bytes: string, taken: string, reader: string];
 
   /** `prefix` is the connection's `resultKeyPrefix`. */
-  constructor(client: Redis, prefix: string) {
+  constructor(client: Redis, prefix: string, newToken: () => string = randomUUID) {
     this.#client = client;
+    this.#newToken = newToken;
     const record = prefix + recordKey;
     this.#keys = [record, prefix + recordBytesKey, `${record}:taken`, `${record}:reader`];
   }
@@ -129,7 +131,7 @@ export class RecordTurns {
   }
 
   async take(): Promise<Turn> {
-    const own = randomUUID();
+    const own = this.#newToken();
     const answer = (await take.run(this.#client, this.#keys, [own])) as readonly [Texts, readonly string[]];
     const [[token, sealed, left, progress], batches] = answer;
     const facts = { isWhole: sealed === '1', hasMore: left !== '0', isRepeated: token !== own };

@@ -14,6 +14,8 @@ import type { ObservedAttempts } from './observed-attempts.ts';
 
 export interface FolderOptions extends CostFolderDeps {
   readonly observed: ObservedAttempts;
+  /** Makes the token of a turn. */
+  readonly newToken: () => string;
   /** The groups of namespaces that may use one record together. */
   readonly sharedConnections: readonly (readonly string[])[];
 }
@@ -43,7 +45,7 @@ export class AttemptFolder {
     const { namespace } = connection.ref;
     this.#options = options;
     this.#connection = connection;
-    this.#turns = new RecordTurns(connection.results, connection.settings.resultKeyPrefix);
+    this.#turns = new RecordTurns(connection.results, connection.settings.resultKeyPrefix, options.newToken);
     this.#costs = new CostFolder(options);
     this.#allowed = [
       ...new Set([namespace, ...options.sharedConnections.filter((group) => group.includes(namespace)).flat()]),
@@ -55,7 +57,7 @@ export class AttemptFolder {
     try {
       const mayBeUnfinished = this.#listeningSinceMs === undefined && (await this.#begin(users));
       const sweep = await this.#sweep(users);
-      const [places, nowMs] = [placesOf(users), Date.now()];
+      const [places, nowMs] = [placesOf(users), this.#options.nowMs()];
       const idle = this.#costs.idleIn(places, nowMs);
       const isDue = mayBeUnfinished || sweep.swept.length + sweep.noticed.length + idle.size > 0;
       if ((isDue || (await this.#turns.hasBatches())) && (await this.#fold(users, { ...sweep, idle, nowMs })))
@@ -73,10 +75,10 @@ export class AttemptFolder {
   /** Resolves to whether the record was read before. The last leader, or a look that failed, may have left a turn then. */
   async #begin(users: readonly OpenConnection[]): Promise<boolean> {
     const wasRead = await this.#turns.wasRead();
-    this.#costs.begin(wasRead ? (await this.#turns.look()).progress?.readUntilMs : undefined, Date.now());
+    this.#costs.begin(wasRead ? (await this.#turns.look()).progress?.readUntilMs : undefined, this.#options.nowMs());
     for (const { namespace } of wasRead ? placesOf(users) : [])
       await this.#costs.recall(namespace, (await this.#keptOf(namespace, users)).costs);
-    this.#listeningSinceMs = Date.now();
+    this.#listeningSinceMs = this.#options.nowMs();
     this.#deserted.clear();
     if (!wasRead) for (const namespace of this.#allowed) this.#deserted.add(namespace);
     return wasRead;
@@ -101,7 +103,7 @@ export class AttemptFolder {
 
   /** Looks at the workers that have written nothing. */
   async #sweep(users: readonly OpenConnection[]): Promise<Sweep> {
-    const [nowMs, swept, noticed] = [Date.now(), [] as string[], [] as RecordGap[]];
+    const [nowMs, swept, noticed] = [this.#options.nowMs(), [] as string[], [] as RecordGap[]];
     if (Math.abs(nowMs - this.#sweptAtMs) < sweepEveryMs) return { swept, noticed };
     this.#sweptAtMs = nowMs;
     for (const namespace of new Set(users.map(({ ref }) => ref.namespace))) {
@@ -147,7 +149,7 @@ export class AttemptFolder {
 
   #judge(namespace: string, users: readonly OpenConnection[], worker: FollowedWorker): SilenceVerdict | undefined {
     const { observed } = this.#options;
-    const nowMs = Date.now();
+    const nowMs = this.#options.nowMs();
     return judgeSilence(worker, {
       hasPod: observed.podNamed(namespace, worker.at.pod) !== undefined,
       isBusy: observed.isBusy(users, worker.podUid),

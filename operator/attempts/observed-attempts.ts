@@ -19,10 +19,10 @@ export class ObservedAttempts {
   readonly #waits = new Map<string, Map<string, QueueWaits>>();
   readonly close: () => void;
 
-  constructor(reflectors: Observed, depths: Pick<Depths, 'get' | 'subscribe'>) {
+  constructor(reflectors: Observed, depths: Pick<Depths, 'get' | 'subscribe'>, nowMs: () => number) {
     this.#reflectors = reflectors;
     this.#depths = depths;
-    this.close = depths.subscribe((change) => this.#see(change));
+    this.close = depths.subscribe((change) => this.#see(change, nowMs()));
   }
 
   podNamed(namespace: string, name: string): ReturnType<ClusterFacts['podNamed']> {
@@ -76,7 +76,7 @@ export class ObservedAttempts {
     );
   }
 
-  #see({ ref, reading, queues }: DepthChange): void {
+  #see({ ref, reading, queues }: DepthChange, atMs: number): void {
     const key = connectionKeyOf(ref);
     if (reading === undefined) return void this.#waits.delete(key);
     const waits = this.#waits.get(key) ?? new Map<string, QueueWaits>();
@@ -88,7 +88,7 @@ export class ObservedAttempts {
       if (known !== undefined && waiting === 0 && !queues.has(queue)) continue;
       const own = known ?? new QueueWaits();
       waits.set(queue, own);
-      showTo(own, queue, reading);
+      showTo(own, queue, reading, atMs);
     }
   }
 }
@@ -105,9 +105,9 @@ function busyPodsIn(leases: readonly WorkerLease[]): ReadonlySet<string> {
 }
 
 /** The estimate holds only if every taken message is counted, and none overtakes others by its priority. */
-function showTo(waits: QueueWaits, queue: string, reading: DepthReading): void {
+function showTo(waits: QueueWaits, queue: string, reading: DepthReading, atMs: number): void {
   const { takenEver, servedElsewhere, lists } = reading;
-  const [atMs, waiting, taken] = [Date.now(), reading.waiting.get(queue) ?? 0, takenEver?.get(queue)];
+  const [waiting, taken] = [reading.waiting.get(queue) ?? 0, takenEver?.get(queue)];
   const isOutOfOrder = [servedElsewhere, lists].some((each) => each?.has(queue));
   if (waiting > 0 && (taken === undefined || isOutOfOrder)) waits.loseSight(atMs);
   else waits.see({ atMs, waiting, taken: taken ?? 0 });

@@ -37,7 +37,7 @@ export interface ControllerDeps {
   /** Pools that cannot run their pods. */
   readonly stuckPools: StuckPools;
   /** Pools that start a pod so that canvases learn the routes of their app. */
-  readonly askedPools?: AskedPools;
+  readonly askedPools: AskedPools;
   /** Queues with waiting messages that no worker takes. */
   readonly stalled: StalledQueues;
   /** Workers that have claimed messages and no longer renew their lease. */
@@ -49,13 +49,13 @@ export interface ControllerDeps {
   /** The engines that drive the runs, one for each connection. */
   readonly engines: EngineRegistry;
   /** Keeps ended runs findable, and estimates when others will end. */
-  readonly history?: RunHistory;
+  readonly history: RunHistory;
   /** What runs have cost so far. */
-  readonly runCosts?: Pick<RunCosts, 'shownOf'>;
+  readonly runCosts: Pick<RunCosts, 'shownOf'>;
   /** For which runs pools hold pods ahead. */
-  readonly heldPods?: Pick<HeldPods, 'note'>;
-  /** The live runs that have no Workflow object. Default: every run has one. */
-  readonly objectless?: ObjectlessRuns;
+  readonly heldPods: Pick<HeldPods, 'note'>;
+  /** The live runs that have no Workflow object. */
+  readonly objectless: ObjectlessRuns;
   readonly ports: TermPorts;
   readonly events: EventRecorder;
   readonly log: Log;

@@ -13,6 +13,8 @@ export interface CostFolderDeps extends CostWriterDeps {
   readonly podTimes: PodTimes;
   readonly heldPods: HeldPods;
   readonly history: CostSurroundings['history'];
+  /** Milliseconds since 1970. */
+  readonly nowMs: () => number;
   readonly telemetry?: Telemetry | undefined;
 }
 
@@ -74,7 +76,7 @@ export class CostFolder {
     isBusy: (podUid: string) => boolean | undefined,
   ): Omit<CostSurroundings, 'idle'> {
     const { podTimes, heldPods, runCosts, history } = this.#deps;
-    const isNew = Date.now() - this.#begunAtMs < runsKnownAfterMs;
+    const isNew = this.#deps.nowMs() - this.#begunAtMs < runsKnownAfterMs;
     return {
       ...{ kept, history, overflowedAtMs: this.#overflowedAtMs },
       podNamed: (name) => {

@@ -1,12 +1,11 @@
 import type { Timers } from '#core/base/timers.ts';
-import { processTimers } from '#io/process-timers.ts';
 import { connectionKeyOf, type ConnectionRef, type OpenConnection } from '../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import type { RunDriver } from '../runs/driver/run-driver.ts';
 import { RevokedIds } from '../runs/given-ids/revoked-ids.ts';
 import type { RememberedRun } from '../runs/recovery/recovery.ts';
 import type { RunEngine } from '../runs/run-engine.ts';
-import { engineOnRedis, type EngineOnRedisOptions } from './engine-on-redis.ts';
+import type { engineOnRedis, EngineOnRedisOptions } from './engine-on-redis.ts';
 
 /** If an engine could not be opened, `get` tries again after this long. */
 const openAgainMs = 1_000;
@@ -15,10 +14,9 @@ const openAgainMs = 1_000;
 export type RegisteredEngine = { readonly engine: RunEngine } | { readonly waiting: string };
 
 export interface EngineRegistryOptions extends EngineOnRedisOptions {
-  /** Makes the engine of a connection. Default: one on its Redis. */
-  readonly engineOn?: (connection: OpenConnection, capacityOf: (queue: string) => number | undefined) => RunEngine;
-  /** Default: those of the process. */
-  readonly timers?: Timers;
+  /** Makes the engine of a connection. */
+  readonly engineOn: typeof engineOnRedis;
+  readonly timers: Timers;
 }
 
 type OpenListener = (connection: OpenConnection, engine: RunEngine) => void;
@@ -133,10 +131,8 @@ export class EngineRegistry {
   }
 
   #open(connection: OpenConnection): { readonly engine: RunEngine; isOpen: boolean } {
-    const { engineOn, capacityOf, timers = processTimers } = this.#options;
-    const engine =
-      engineOn?.(connection, (queue) => capacityOf(connection, queue)) ??
-      engineOnRedis(connection, this.#options, this.revokedIn(connection.ref.namespace));
+    const { engineOn, timers } = this.#options;
+    const engine = engineOn(connection, this.#options, this.revokedIn(connection.ref.namespace));
     const entry = { engine, isOpen: false };
     this.#engines.set(connection, entry);
     this.#latest.set(connectionKeyOf(connection.ref), connection);

@@ -22,10 +22,10 @@ interface Known extends RunForecast {
 /** The forecasts of live runs for some queues. Each is made again only when its run has changed or its time has passed. */
 export class RunForecasts {
   readonly #queues: ReadonlySet<string>;
-  readonly #history: RunHistory | undefined;
+  readonly #history: RunHistory;
   readonly #known = new WeakMap<RunDriver, Known>();
 
-  constructor(queues: ReadonlySet<string>, history: RunHistory | undefined) {
+  constructor(queues: ReadonlySet<string>, history: RunHistory) {
     this.#queues = queues;
     this.#history = history;
   }
@@ -33,7 +33,7 @@ export class RunForecasts {
   of(driver: RunDriver, nowMs: number): Forecast {
     const { run } = driver;
     if (!driver.isGoingOn || run.settings.cancel || run.view.state.cancelled !== '' || isPaused(run)) return noForecast;
-    const past = this.#history?.pastOf(run.key.uid) ?? [];
+    const past = this.#history.pastOf(run.key.uid);
     const known = this.#known.get(driver);
     if (known !== undefined && known.pastRuns === past.length && isFresh(known, run, nowMs)) return known;
     const made = { ...this.#make(run, past, nowMs), rev: run.rev, pastRuns: past.length, madeAtMs: nowMs };

@@ -28,7 +28,7 @@ const longestKeptMs = 60_000;
 
 interface Sources {
   readonly reflectors: Pick<Reflectors, 'cronWorkflows' | 'workflowTemplates' | 'taskQueues'>;
-  readonly history?: RunHistory | undefined;
+  readonly history: RunHistory;
   readonly log: Log;
 }
 
@@ -95,7 +95,8 @@ export class ScheduleForecasts {
     };
     const { history, log } = this.#sources;
     const home = { namespace: this.#namespace, name: queues.find((queue) => queue !== undefined)?.connection ?? '' };
-    (history?.pastOfPlan(home, next.plan) ?? Promise.resolve([]))
+    history
+      .pastOfPlan(home, next.plan)
       .then(set)
       .catch((err: unknown) => log.warn({ ...home, err }, 'the work of a schedule could not be foreseen'));
   }

@@ -11,12 +11,12 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
-import {
+import type {
   addPastRun,
+  HistoryBounds,
+  HistoryPlace,
+  NewPastRun,
   readPastTimes,
-  type HistoryBounds,
-  type HistoryPlace,
-  type NewPastRun,
 } from '#io/history/redis/redis-history.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { connectionKeyOf, type ConnectionRef, type ConnectionState } from '../connections/connection-state.ts';
@@ -28,6 +28,7 @@ import { KnownTimes } from './known-times.ts';
 export interface RunHistoryOptions {
   readonly client: KubeClient;
   readonly connections: { get(ref: ConnectionRef): ConnectionState };
+  readonly store: { readonly add: typeof addPastRun; readonly times: typeof readPastTimes };
   readonly bounds: HistoryBounds;
   /** Whether runs are to be copied to PostgreSQL (`maintenance/copy-past-runs.ts`). */
   readonly areCopied: boolean;
@@ -98,13 +99,13 @@ export class RunHistory {
    * `Later`: its Redis did not take the record, so the caller comes back in a moment.
    */
   async add(workflow: Workflow, status: WorkflowStatus, driver: RunDriver): Promise<'Done' | 'Later'> {
-    const { bounds, areCopied, timesStepsIn, log, nowMs } = this.#options;
+    const { store, bounds, areCopied, timesStepsIn, log, nowMs } = this.#options;
     const [uid, { namespace, name }] = [runUidOf(workflow), workflow.metadata];
     if (bounds.maxRuns === 0) return 'Done';
     try {
       const place = await this.#placeOf({ namespace, name: workflow.status?.home?.connection ?? '' });
       const record = (): NewPastRun => recordOf(workflow, status, driver, timesStepsIn?.(namespace) === true);
-      if (place !== undefined) await addPastRun(place, { ...record(), isCopied: areCopied }, bounds);
+      if (place !== undefined) await store.add(place, { ...record(), isCopied: areCopied }, bounds);
     } catch (error) {
       const sinceMs = this.#failingSinceMs.get(uid) ?? nowMs();
       this.#failingSinceMs.set(uid, sinceMs);
@@ -123,7 +124,8 @@ export class RunHistory {
     const place = await this.#placeOf(ref);
     if (place === undefined) return undefined;
     const key = `${connectionKeyOf(ref)} ${shape}`;
-    const reading = this.#readings.get(key) ?? readPastTimes(place, shape).finally(() => this.#readings.delete(key));
+    const reading =
+      this.#readings.get(key) ?? this.#options.store.times(place, shape).finally(() => this.#readings.delete(key));
     this.#readings.set(key, reading);
     return reading;
   }

@@ -8,7 +8,7 @@ const everyMs = 1_000;
 
 /** Folds the record of attempts of each Redis that connections lead to. Of those that share one, the oldest does it. */
 export const foldRecords: Job = (deps) => {
-  const observed = new ObservedAttempts(deps.reflectors, deps.depths);
+  const observed = new ObservedAttempts(deps.reflectors, deps.depths, deps.nowMs);
   const usersByPlace = new Map<string, Set<OpenConnection>>();
   return {
     close: observed.close,
@@ -20,7 +20,7 @@ export const foldRecords: Job = (deps) => {
       const run = async (): Promise<void> => {
         const [oldest] = users;
         if (oldest !== connection) return;
-        folder ??= new AttemptFolder(connection, { ...deps, ...deps.config, observed });
+        folder ??= new AttemptFolder(connection, { ...deps, ...deps.config, observed, newToken: deps.ports.newToken });
         while ((await folder.look([...users])) && !hasEnded());
       };
       const close = (): void => {

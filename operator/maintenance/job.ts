@@ -7,8 +7,7 @@ import type { DepthChange } from '../depths/depths.ts';
 import type { RememberedQueues } from './remembered-queues.ts';
 
 /** What jobs have in one term as leader. */
-export type JobDeps = ControllerDeps &
-  CostParts & { readonly objectless: NonNullable<ControllerDeps['objectless']>; readonly remembered: RememberedQueues };
+export type JobDeps = ControllerDeps & CostParts & { readonly remembered: RememberedQueues };
 
 /**
  * Work that a leader does in the background. It is called once for each term, and says what is to be done in the term

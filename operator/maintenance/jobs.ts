@@ -6,7 +6,8 @@ import { dropOldDeadLetters } from './drop-old-dead-letters.ts';
 import { findSilentWorkers } from './find-silent-workers.ts';
 import { foldRecords } from './fold-records.ts';
 import type { Job } from './job.ts';
-import { findStalledQueues, readDepths, tellEngines } from './read-depths.ts';
+import { keepEngine } from './keep-engine.ts';
+import { findStalledQueues, readDepths } from './read-depths.ts';
 import { readQueueFacts } from './read-queue-facts.ts';
 import { readdressStalled } from './readdress-stalled.ts';
 import { recordTrends } from './record-trends.ts';
@@ -19,7 +20,7 @@ import { unregisterLostDataApi } from './unreachable-data-api.ts';
 /** Everything that a leader does in the background. The jobs see each reading in this order, and before the controllers. */
 export const jobs = {
   readDepths,
-  tellEngines,
+  keepEngine,
   findStalledQueues,
   returnLostMessages,
   findSilentWorkers,

@@ -52,11 +52,6 @@ async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthRea
   return { ...reading, ...defined({ scheduled }) };
 }
 
-/** Tells the engine of a connection how many messages wait. */
-export const tellEngines: Job = ({ engines }) => ({
-  onConnection: ({ connection }) => ({ see: ({ reading }) => reading && engines.see(connection, reading) }),
-});
-
 export const findStalledQueues: Job = ({ stalled }) => ({
   onConnection: ({ note }) => ({ see: ({ reading }) => note(stalled, reading) }),
 });

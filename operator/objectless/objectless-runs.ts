@@ -216,11 +216,3 @@ export class ObjectlessRuns {
     return place;
   }
 }
-
-/** The Workflow with this key. Without `objectless` there are only objects. */
-export function workflowAt(
-  key: string,
-  { objectless, reflectors }: Pick<ObjectlessOptions, 'reflectors'> & { readonly objectless?: ObjectlessRuns },
-): Workflow | undefined {
-  return objectless === undefined ? reflectors.workflows.get(key) : objectless.workflowAt(key);
-}

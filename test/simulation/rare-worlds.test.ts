@@ -1,44 +1,83 @@
 import { expect, test } from 'vitest';
+import type { AllowanceName } from '../../tools/simulation/oracle/allowances.ts';
 import { runSeed } from '../../tools/simulation/seed-run.ts';
 import { optionsOf, type WorldKind } from '../../tools/simulation/seed-share.ts';
+
+/** `needs`: the allowance without which the world would break a promise. */
+type Kind = WorldKind & { readonly needs?: AllowanceName };
 
 /**
  * What a world shows that chance seldom draws, its seed, the faults that it needs for that, and its kind if that is not the
  * usual one. `npm run simulate` prints the row for a seed that fails.
  */
-const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, kind?: WorldKind])[] = [
+const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, kind?: Kind])[] = [
   ['callbacks that wait in an outbox while Redis loses their run may have the earlier result', 672_483_225, /RunLost/],
   [
     'a leader may show the end that it saw, while a second one runs the lost run again',
     21_548,
     /TwoLeaders.*ValuesLost/,
+    { variant: 330, needs: 'EitherEnd' },
   ],
   [
     'a callback may have a result that a second leader then replaces by an earlier one',
     285_320,
     /TwoLeaders.*RedisWiped/,
+    { needs: 'RestoredTwice' },
   ],
-  ['a task that is due may wait for room in its queue, which narrow runs have filled together', 258_580, /^\[\]$/],
+  [
+    'a task that is due may wait for room in its queue, which narrow runs have filled together',
+    258_580,
+    /^\[\]$/,
+    { needs: 'QueueFull' },
+  ],
   ['the only operator leads again if it restarts just when a new leader is looked for', 144_480_048, /OperatorCrash/],
   ['idleTimeout runs from a task that was seen only while writes failed', 741_142_283, /ApiThrottles.*ApiConflict/],
-  ['a run may be told each time that its pool is stuck anew', 234_577, /TaskGreedy/],
-  ['a wiped Redis may accept the fence of an old leader', 7_027_220, /RedisWiped/],
-  ['a callback that was in flight is sent again, though its element then ends otherwise', 5_002_530, /ValuesLost/],
-  ['pods that go may hand messages back to a full queue', 423_552_416, /./],
+  ['a run may be told each time that its pool is stuck anew', 234_577, /TaskGreedy/, { needs: 'StuckAgain' }],
+  [
+    'a wiped Redis may accept the fence of an old leader',
+    7_027_220,
+    /RedisWiped/,
+    { variant: 28, needs: 'FenceForgotten' },
+  ],
+  [
+    'a callback that was in flight is sent again, though its element then ends otherwise',
+    5_002_530,
+    /ValuesLost/,
+    { needs: 'HandlerStands' },
+  ],
+  ['pods that go may hand messages back to a full queue', 423_552_416, /./, { needs: 'HandedBack' }],
   ['tasks that expire at once take no turn from another run', 7_111_399, /^\[\]$/],
-  ['a death counts if the end of its task was not acknowledged', 881_090_906, /./, { pools: true }],
+  [
+    'a death counts if the end of its task was not acknowledged',
+    881_090_906,
+    /./,
+    { pools: true, variant: 8, needs: 'DeathBeforeAck' },
+  ],
   [
     'a pod may be asked to stop with a task that it took while the operator stalled',
     20_796,
     /ApiThrottles/,
-    { pools: true },
+    { pools: true, variant: 14, needs: 'BusyPodAfterFault' },
   ],
-  ['a pool may get a pod to answer who knows a task', 881_093_793, /./, { pools: true }],
-  ['an errback that answers after its run was lost and begun anew has succeeded', 850, /RedisWiped/, { forgets: true }],
+  ['a pool may get a pod to answer who knows a task', 881_093_793, /./, { pools: true, needs: 'PodForUnknownTask' }],
+  [
+    'an errback that answers after its run was lost and begun anew has succeeded',
+    850,
+    /RedisWiped/,
+    { forgets: true, variant: 7, needs: 'FailureForgotten' },
+  ],
+  [
+    'a leader that wakes up does not hide the end of a canvas behind its progress',
+    2_020,
+    /OperatorPause.*TwoLeaders/,
+    { canvases: true, variant: 9 },
+  ],
 ];
 
 test.for(worlds)('%s', async ([, seed, faults, kind = {}]) => {
-  const { violation, struck } = await runSeed(seed, optionsOf(kind));
+  const { violation, struck, findings } = await runSeed(seed, optionsOf(kind));
   expect(JSON.stringify(struck), 'this seed no longer draws its faults').toMatch(faults);
   expect(violation).toBeUndefined();
+  if (kind.needs !== undefined)
+    expect([...findings.uses.keys()], 'try other variants of this seed').toContain(kind.needs);
 });

@@ -82,6 +82,9 @@ function countsCalls(): (client: string, what: string) => boolean {
 /** At this many happenings someone else goes first, and whoever would have been next waits for all others. */
 export type Preemptions = readonly number[];
 
+/** Reads of what nobody changes while they are under way. Their place in the order tells nothing. */
+const unchanging = /^(GET team|read objectless|read past runs)( answered)?$/;
+
 /**
  * Orders by process, not by time: whoever goes on goes on until it waits; timers come when nothing else is left. At each
  * preemption the one whose turn it is falls behind everybody.
@@ -107,7 +110,7 @@ export class PreemptiveAgenda implements Agenda {
     // Time passes for all alike: whoever fell behind has its timers when they are due.
     let next = exchanges.length > 0 ? this.#first(exchanges) : earliest(this.#happenings);
     if (next === undefined) return undefined;
-    const isChoice = exchanges.length > 0 && exchanges.some(({ actor }) => actor !== next?.actor);
+    const isChoice = !unchanging.test(next.what) && exchanges.some(({ actor }) => actor !== next?.actor);
     if (isChoice) {
       if (this.#preemptions.includes(this.choices)) {
         this.#behind.set(next.actor.name, this.#behind.size + 1);

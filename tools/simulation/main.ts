@@ -20,6 +20,7 @@ const usage = `usage: npm run simulate -- [options]
   --properties  no worlds, but the properties of fast-check with a new seed; a run without options does both
   --seed S      this seed alone; with --trace a timeline of all that happens in it
   --only F,…    with --seed: only these faults, as a shrunk script names them
+  --variant N   with --seed: the same canvases and disasters, while other calls of the operators are slow or lost
   --pools       every world has a pool that the operator scales; else a share of them has
   --interrupted busy pods have to go all the time: rollouts, drains, lost spot nodes, preemption
   --canvases    only worlds in which a Celery client sends canvases; else every twentieth seed has one besides
@@ -71,6 +72,7 @@ function readOptions() {
         years: { type: 'string' },
         operators: { type: 'string' },
         only: { type: 'string' },
+        variant: { type: 'string' },
         bug: { type: 'string' },
         forgets: { type: 'boolean', default: false },
         canvases: { type: 'boolean', default: false },
@@ -187,7 +189,8 @@ async function showSeed(seed: number, isTraced: boolean, only: string | undefine
   const script = only === undefined ? undefined : new Set(only.split(',').filter((key) => key !== ''));
   const tell = (atMs: number, who: string, what: string): void =>
     console.log(`${(atMs / 1_000).toFixed(4).padStart(10)} s  ${who.padEnd(11)} ${what}`);
-  const result = await trapped(() => runSeed(seed, { ...planted, only: script, tell: isTraced ? tell : undefined }));
+  const varied = values.variant === undefined ? planted : { ...planted, variant: whole('variant', values.variant) };
+  const result = await trapped(() => runSeed(seed, { ...varied, only: script, tell: isTraced ? tell : undefined }));
   for (const { key, atMs } of result.struck) console.log(`fault ${key} at ${(atMs / 1_000).toFixed(4)} s`);
   console.log(`hash ${result.hash.toString(16)}, ${result.happenings} happenings`);
   console.log(result.violation ?? 'every promise was kept');

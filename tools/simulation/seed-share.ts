@@ -66,13 +66,14 @@ export type WorldKind = Partial<
   Pick<
     SeedShare,
     'bug' | 'isHealthy' | 'forgets' | 'pools' | 'interrupted' | 'canvases' | 'graphs' | 'cached' | 'costs' | 'operators'
-  >
+  > &
+    Pick<SeedOptions, 'variant'>
 >;
 
 export function optionsOf(kind: WorldKind): SeedOptions {
   const { bug, isHealthy, forgets = false, pools, interrupted, canvases, graphs, operators } = kind;
   return {
-    ...defined({ operators, costs: kind.costs }),
+    ...defined({ operators, costs: kind.costs, variant: kind.variant }),
     ...(bug === undefined ? {} : plantedBugs[bug]!.options),
     ...(isHealthy
       ? { ports: undefined, asked: undefined, reader: undefined, kube: undefined, lease: undefined, spoil: undefined }

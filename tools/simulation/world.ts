@@ -9,6 +9,7 @@ import { Chance } from './kernel/chance.ts';
 import { Faults } from './kernel/faults.ts';
 import type { Agenda } from './kernel/agenda.ts';
 import { epochMs, Timeline } from './kernel/timeline.ts';
+import { Trapped } from './kernel/traps.ts';
 import { FakeApiServer } from './servers/fake-api-server.ts';
 import { FakeRedis } from './servers/fake-redis.ts';
 import { checkWorkflowChange } from './servers/workflow-admission.ts';
@@ -24,6 +25,7 @@ import { BoundsJudge } from './oracle/bounds-judge.ts';
 import { EndJudge } from './oracle/end-judge.ts';
 import { judgeWrites } from './oracle/judge-writes.ts';
 import { Oracle } from './oracle/oracle.ts';
+import { Violation } from './oracle/violation.ts';
 import type { WorkflowCase } from './oracle/workflow-case.ts';
 import { withoutCheckpoints } from './checkpoints.ts';
 import { Disasters } from './disasters.ts';
@@ -31,7 +33,6 @@ import { PoolWorld, type ReaderPlant } from './pools/pool-world.ts';
 import { lateQueueMs, retryQueue, usualQueue } from './queues.ts';
 import { CeleryClient } from './sent/celery-client.ts';
 import { SharedLeadership } from './shares/shared-leadership.ts';
-import { tellCanvasQueue, tellQueue } from './told-queues.ts';
 import { namespace, type Surroundings } from './surroundings.ts';
 import type { Swarm } from './swarm.ts';
 import type { Canvas } from './canvas/canvas.ts';
@@ -50,6 +51,8 @@ export interface WorldOptions {
   readonly seed: number;
   readonly swarm: Swarm;
   readonly only?: ReadonlySet<string> | undefined;
+  /** The same canvases and disasters, while other calls of the operators are slow or lost. Default 0. */
+  readonly variant?: number | undefined;
   readonly agenda?: Agenda;
   readonly tell?: ((atMs: number, who: string, what: string) => void) | undefined;
   /** Stands between the engine and its ports: where planted bugs live. */
@@ -106,13 +109,14 @@ export class World implements Surroundings {
       },
     });
     const nowMs = (): number => this.timeline.nowMs;
-    this.faults = new Faults({ seed, strengths: swarm.strengths, only: options.only, nowMs });
+    this.faults = new Faults({ seed, strengths: swarm.strengths, only: options.only, variant: options.variant, nowMs });
     this.oracle = new Oracle({ nowMs, hasStruck: (kinds) => this.faults.hasStruck(kinds), latencyMs: swarm.latencyMs });
     this.apiServer = { actor: new Actor('api'), isUp: true, incarnation: 1 };
-    const uids = this.chance.split('uids');
+    const [uids, ofFixtures] = [this.chance.split('uids'), this.chance.split('fixtures')];
     this.api = new FakeApiServer({
       nowText: () => new Date(Math.floor(epochMs + nowMs())).toISOString(),
-      newUid: () => newUid(uids, swarm.collides),
+      // The UIDs of pods and Workflows decide much. They do not depend on when an operator writes its ConfigMap.
+      newUid: (collection) => newUid(/(namespaces|configmaps)$/.test(collection) ? ofFixtures : uids, swarm.collides),
       admission: checkWorkflowChange,
     });
     this.home = new FakeRedis('redis', this.timeline);
@@ -164,18 +168,19 @@ export class World implements Surroundings {
 
   addOperator(name: string): SimulatedOperator {
     const { timeline, faults, swarm, oracle, home, broker, hints, api, apiServer, chance } = this;
-    const operator = new SimulatedOperator(name, {
-      ...{ timeline, faults, namespace, connection, home, broker, hints, api, apiServer },
-      // A process that starts again must not draw the UIDs that the one before it gave to runs without an object.
-      chance: chance.split(swarm.sent !== undefined && timeline.nowMs > 0 ? `${name} at ${timeline.nowMs}` : name),
+    // A process that starts again must not draw the UIDs that the one before it gave to runs without an object.
+    const stream = swarm.sent !== undefined && timeline.nowMs > 0 ? `${name} at ${timeline.nowMs}` : name;
+    const operator: SimulatedOperator = new SimulatedOperator(name, {
+      ...{ timeline, faults, namespace, home, broker, hints, api, apiServer },
+      chance: chance.split(stream + String(this.options.variant ?? '')),
       latencyMs: swarm.latencyMs,
       showResults: swarm.showResults,
       clockOffsetMs: this.#skewOf(name),
       effects: (when, client, what) => this.#effect(when, client, what),
       store: oracle,
       log: this.#log(name),
-      began: (each) => this.leadership.began(each),
-      ended: (each) => this.leadership.ended?.(each),
+      began: () => this.leadership.began(operator),
+      ended: () => this.leadership.ended?.(operator),
       lease: this.options.lease ?? ((lease) => lease),
       noted: (note) => oracle.noted(note),
       capacityOf: (queue) => this.fleet.capacityOf(queue),
@@ -197,7 +202,7 @@ export class World implements Surroundings {
       },
     });
     this.operators.push(operator);
-    if (this.pool === undefined) this.#tellQueues(operator);
+    this.#tellQueues(operator);
     operator.start();
     this.leadership.joined(operator);
     return operator;
@@ -210,14 +215,14 @@ export class World implements Surroundings {
     });
   }
 
-  #tellQueues(operator: SimulatedOperator): void {
+  #tellQueues({ actor, told }: SimulatedOperator): void {
+    if (told === undefined) return;
     const { isCelery, queueComesLate, escalation, sent } = this.swarm;
     const tellLater = (name: string, delayMs: number): void => {
-      const told = { connection: connection.name, isCelery };
-      this.timeline.in(delayMs, operator.actor, 'queues known', () => tellQueue(operator, name, told));
+      this.timeline.in(delayMs, actor, 'queues known', () => told.tellQueue(name, isCelery));
     };
     tellLater(usualQueue, queueComesLate ? lateQueueMs : 0);
-    if (sent !== undefined) tellCanvasQueue(operator, sent);
+    if (sent !== undefined) told.tellCanvasQueue(sent);
     if (escalation !== undefined) tellLater(retryQueue, Math.max(0, escalation.comesAtMs - this.timeline.nowMs));
   }
 
@@ -235,10 +240,13 @@ export class World implements Surroundings {
     const write =
       (level: string) =>
       (fields: object, message: string): void => {
+        const { err } = fields as { readonly err?: unknown };
+        if (isBug(err)) this.oracle.fail(new Violation('P13', `${message}: ${err.stack ?? ''}`));
+        if (level === 'debug') return;
         this.oracle.logged(fields, message);
         this.timeline.tell(name, () => `${level}: ${message} ${errorIn(fields)}`);
       };
-    return { debug: () => undefined, info: write('info'), warn: write('warn'), error: write('error') };
+    return { debug: write('debug'), info: write('info'), warn: write('warn'), error: write('error') };
   }
 
   #pushed(message: string, queue: string, byScript: boolean): void {
@@ -321,6 +329,11 @@ function leadingIn(world: Surroundings): Leading {
 /** Leases, pools and queues for canvases are looked at all the time, and a slow queue for retries takes its time. */
 function isLong({ hasLease, pool, escalation, sent }: Swarm): boolean {
   return hasLease || [pool, escalation, sent].some((part) => part !== undefined);
+}
+
+/** Controllers and jobs log what they throw, and go on. No fault explains these: a bug, a trap, or a call that no fake has. */
+function isBug(error: unknown): error is Error {
+  return error instanceof TypeError || error instanceof ReferenceError || error instanceof Trapped;
 }
 
 function errorIn(fields: object): string {

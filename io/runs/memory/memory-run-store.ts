@@ -110,8 +110,9 @@ export class MemoryRunStore implements RunStore {
   }
 
   registered(shard: number): Promise<readonly RunKey[]> {
-    const all = [...this.#registry].map(([run48, uid]) => ({ run48, uid }));
-    return Promise.resolve(all.filter(({ run48 }) => shardOf(run48) === shard));
+    const found: RunKey[] = [];
+    for (const [run48, uid] of this.#registry) if (shardOf(run48) === shard) found.push({ run48, uid });
+    return Promise.resolve(found);
   }
 
   clearOutbox({ uid }: RunKey, published: readonly string[]): Promise<void> {

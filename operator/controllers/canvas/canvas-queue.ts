@@ -38,7 +38,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
         const open = ports.get(ref);
         full.add(key);
         const room = await loads.roomIn(queue);
-        const isCounted = queue.spec.canvases?.workflowAfter === undefined || objectless?.isLoaded(ref) !== false;
+        const isCounted = queue.spec.canvases?.workflowAfter === undefined || objectless.isLoaded(ref);
         if (open === undefined || !isCounted || room <= 0 || signal.aborted) return undefined;
         full.delete(key);
         return takeSome(queue, { room, loads, wake: () => running?.enqueue(key) }, { ...open, ...memory, deps });
@@ -121,14 +121,14 @@ function wakes(
       for (const each of [object, previous]) recount(each && queueKeyOf(each), hasEnded);
     }),
     workflows.expected.subscribe((gone: Workflow) => recount(queueKeyOf(gone), true)),
-    objectless?.onLoaded(wakeAllOf),
-    objectless?.subscribe((change) => {
+    objectless.onLoaded(wakeAllOf),
+    objectless.subscribe((change) => {
       loads.note(change);
       const { object, previous } = change;
       const key = previous !== undefined && (object === undefined || !isRunning(object)) && queueKeyOf(previous);
       if (typeof key === 'string' && full.has(key)) running.enqueue(key);
     }),
-  ].filter((stop) => stop !== undefined);
+  ];
 }
 
 function takesCanvases({ spec, metadata }: TaskQueue): boolean {

@@ -42,7 +42,7 @@ export function createCanvasResultController(deps: ControllerDeps): ControllerSe
         connections.subscribe(({ namespace, name }) => {
           ports.closeUnused();
           listen(namespace, name);
-          for (const workflow of [...workflows.group(namespace), ...(objectless?.list() ?? [])])
+          for (const workflow of [...workflows.group(namespace), ...objectless.list()])
             if (workflow.metadata.namespace === namespace && sentCanvasOf(workflow) !== undefined)
               controllerLoop.enqueue(keyOf(workflow));
         }),
@@ -68,10 +68,10 @@ function onRunChange(
       if (object === undefined) controller.noteDeleted(canvas);
       running.enqueue(key);
     }),
-    objectless?.subscribe(({ key, object, previous }) => {
+    objectless.subscribe(({ key, object, previous }) => {
       // An ended run leaves only after its client was told.
       if (object === undefined && previous !== undefined && isLive(previous)) controller.noteDeleted(previous);
       running.enqueue(key);
     }),
-  ].filter((stop) => stop !== undefined);
+  ];
 }

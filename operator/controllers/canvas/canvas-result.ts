@@ -7,7 +7,6 @@ import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
-import { workflowAt } from '../../objectless/objectless-runs.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { plannedWorkflow } from '../workflow/workflow-plan.ts';
 import { emptyStatus } from '../workflow/workflow-report.ts';
@@ -23,7 +22,7 @@ const keptMs = 24 * 3_600_000;
 const doubtfulMs = 5_000;
 const lookAgainMs = 500;
 
-export interface CanvasResultDeps extends ControllerDeps {
+export interface CanvasResultDeps extends Omit<ControllerDeps, 'ports'> {
   readonly ports: CanvasPortsRegistry;
   readonly revoked: Pick<RevokedCanvases, 'has'>;
 }
@@ -53,7 +52,7 @@ export class CanvasResultController implements Controller {
   }
 
   async reconcile(key: string): Promise<Requeue | undefined> {
-    const workflow = workflowAt(key, this.#deps);
+    const workflow = this.#deps.objectless.workflowAt(key);
     const deleted = this.#deleted.get(key);
     if (workflow === undefined && deleted !== undefined) await this.#show(key, this.#ended(deleted));
     this.#deleted.delete(key);
@@ -79,19 +78,23 @@ export class CanvasResultController implements Controller {
     await this.#cancelIfRevoked(workflow, canvas);
     if (isNewObjectless(workflow)) return undefined;
     const text = isUnread(workflow) ? undefined : await this.#textOf(workflow, canvas, ports);
-    const again = text === undefined ? undefined : await this.#tell(key, { id: canvas.taskId, text }, ports);
-    if (again === undefined && !isLive(workflow)) await this.#deps.objectless?.settle(workflow);
+    const again = text === undefined ? undefined : await this.#tell(workflow, { id: canvas.taskId, text }, ports);
+    if (again === undefined && !isLive(workflow)) await this.#deps.objectless.settle(workflow);
     return again;
   }
 
   async #tell(
-    key: string,
+    workflow: Workflow,
     { id, text }: { readonly id: string; readonly text: string },
     { results }: CanvasPorts,
   ): Promise<Requeue | undefined> {
+    const key = keyOf(workflow);
     const isDoubtful = (this.#doubtfulUntilMs.get(key) ?? 0) > this.#deps.nowMs();
     const [stored] = isDoubtful ? await results.read([id]) : [this.#told.get(key)];
-    if (stored !== text) await results.store([{ id, text, isForWorkers: true }]);
+    // A leader that was paused may not know yet that the run has ended, and its progress would hide the end for ever.
+    // Only the end of an earlier round has to give way, and what workers store for a revoked id.
+    const keepsEnd = isLive(workflow) && !isDoubtful && settingsOf(workflow).retryFailed === 0;
+    if (stored !== text) await results.store([{ id, text, isForWorkers: true, keepsEnd }]);
     this.#told.set(key, text);
     return isDoubtful ? { requeueAfterMs: lookAgainMs } : undefined;
   }
@@ -109,7 +112,7 @@ export class CanvasResultController implements Controller {
   async #cancelIfRevoked(workflow: Workflow, { taskId }: SentCanvas): Promise<void> {
     const { client, revoked, objectless } = this.#deps;
     if (!revoked.has(taskId) || !isLive(workflow) || settingsOf(workflow).cancel) return;
-    if (isObjectless(workflow)) await objectless?.patchSpec(workflow, { cancel: true });
+    if (isObjectless(workflow)) await objectless.patchSpec(workflow, { cancel: true });
     else await patchSpec(client, resources.workflows, workflow, { cancel: true });
   }
 
@@ -158,5 +161,7 @@ export function keysOfCanvases(
   namespace: string,
   ids: readonly string[],
 ): readonly string[] {
-  return ids.map((id) => `${namespace}/${workflowNameOf(id)}`).filter((key) => workflowAt(key, deps) !== undefined);
+  return ids
+    .map((id) => `${namespace}/${workflowNameOf(id)}`)
+    .filter((key) => deps.objectless.workflowAt(key) !== undefined);
 }

@@ -91,7 +91,7 @@ function askPools(apps: readonly string[], { queue, deps, ports }: Place): reado
     }));
   const inquiry = ports.inquiries.next(silent, deps.nowMs());
   if ('failures' in inquiry) return inquiry.failures;
-  askedPools?.ask(keyOf(inquiry.waitsFor));
+  askedPools.ask(keyOf(inquiry.waitsFor));
   if (inquiry.isNew)
     events.recordEvent({
       resource: resources.taskQueues,

@@ -12,7 +12,7 @@ const mostRemembered = 50_000;
 
 const revokedEnd = { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } as const;
 
-type Deps = Pick<ControllerDeps, 'reflectors' | 'log' | 'engines' | 'nowMs'>;
+type Deps = Pick<ControllerDeps, 'reflectors' | 'objectless' | 'log' | 'engines' | 'nowMs'>;
 type Listener = (namespace: string, ids: readonly string[]) => void;
 
 /** The ids that Celery clients revoked lately. Canvases that still wait are taken out of their queue at once. */

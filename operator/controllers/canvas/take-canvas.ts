@@ -97,9 +97,9 @@ async function store(
   const { objectless, reflectors } = deps;
   const { wanted, notes, apart } = reading;
   const key = keyOf(wanted);
-  if (objectless?.has(key) === true) return undefined;
+  if (objectless.has(key)) return undefined;
   const staysInRedis = queue.spec.canvases?.workflowAfter !== undefined || apart !== undefined;
-  if (objectless === undefined || !staysInRedis) return create(reading, { queue, deps });
+  if (!staysInRedis) return create(reading, { queue, deps });
   const { workflows } = reflectors;
   if (workflows.get(key) !== undefined || workflows.expected.list().some((each) => keyOf(each) === key))
     return takenName(reading.id, { queue, deps });

@@ -18,7 +18,7 @@ const listedSoonMs = 250;
 
 export interface AheadDeps {
   readonly forecasts: Pick<Forecasts, 'of'>;
-  readonly heldPods?: Pick<HeldPods, 'note'>;
+  readonly heldPods: Pick<HeldPods, 'note'>;
   readonly telemetry?: Telemetry | undefined;
 }
 
@@ -93,7 +93,7 @@ export class PoolAhead {
         : { tasksPerPod: 1, maxReplicas: 0 };
     const observation = { expected, isComplete, present, wanted, replicas, workCameAtMs };
     const plan = planAhead({ limitMs, startMs, ...size }, observation, known, nowMs);
-    this.#deps.heldPods?.note(keyOf(pool), heldStepsOf(plan.guesses, expected));
+    this.#deps.heldPods.note(keyOf(pool), heldStepsOf(plan.guesses, expected));
     return plan;
   }
 

@@ -107,7 +107,7 @@ function observeWork(
   const demand = findDemand({ pool, queues }, rivals, sources);
   const asked = { ref: queues.ref, asked: reading.unknown ?? [] };
   const isWanted =
-    deps.askedPools?.has(keyOf(pool)) === true ||
+    deps.askedPools.has(keyOf(pool)) ||
     (asked.asked.length > 0 && isAskedFor(pool, asked, { reflectors, defaultImage: config.workerImage }));
   const slots = slotsOf(pods, reading);
   const reporting = reportingPods(pods, reading.leases);

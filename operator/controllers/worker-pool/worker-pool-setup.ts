@@ -71,7 +71,7 @@ function wireObjects(
     }),
     // Other pools do the work that a stuck pool cannot do.
     stuckPools.subscribe((namespace) => inNamespace.wake(namespace)),
-    ...(askedPools === undefined ? [] : [askedPools.subscribe((key) => running.enqueue(key))]),
+    askedPools.subscribe((key) => running.enqueue(key)),
     deployments.subscribe(onOwned),
     pods.subscribe(onOwned),
   ];

@@ -196,7 +196,7 @@ export class WorkerPoolController implements Controller {
     this.#deps.stuckPools.forget(key);
     this.#deps.taskTimes.forget(key);
     this.#deps.lastTasks.forget(key);
-    this.#deps.heldPods?.note(key, []);
+    this.#deps.heldPods.note(key, []);
   }
 }
 

@@ -99,6 +99,6 @@ export class BegunRuns {
   #forget(uid: string): void {
     this.#deps.writer.forget(uid);
     this.#deps.engines.forgetRun(uid);
-    this.#deps.history?.forget(uid);
+    this.#deps.history.forget(uid);
   }
 }

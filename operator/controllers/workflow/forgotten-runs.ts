@@ -55,11 +55,11 @@ export class ForgottenRuns {
     const registered = await engine.registered();
     // The Workflows are listed after the runs were read. A run that begins in between has its Workflow in this list.
     const unlisted = missingFrom(reflectors.workflows.list(), registered);
-    const unknown = await objectless?.without(
+    const unknown = await objectless.without(
       unlisted.map(({ uid }) => uid),
       'Live',
     );
-    const missing = unlisted.filter(({ uid }) => unknown?.has(uid) ?? true);
+    const missing = unlisted.filter(({ uid }) => unknown.has(uid));
     if (missing.length === 0) return;
     // The local copy may lack a Workflow whose run another operator has begun, if that has not stopped leading yet. The
     // API server is asked, or this live run would lose its messages.

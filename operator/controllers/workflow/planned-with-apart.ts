@@ -8,5 +8,5 @@ export async function plannedWithApart(
   workflow: Workflow,
   { objectless }: Pick<ControllerDeps, 'objectless'>,
 ): Promise<Result<PlannedWorkflow, string>> {
-  return plannedWorkflow(workflow, isKeptApart(workflow) ? await objectless?.apartOf(workflow) : undefined);
+  return plannedWorkflow(workflow, isKeptApart(workflow) ? await objectless.apartOf(workflow) : undefined);
 }

@@ -39,7 +39,7 @@ export class RunlessStatuses {
   /** Writes the status of a Workflow that gets no run or has lost its run. */
   async finish(workflow: Workflow, status: WorkflowStatus): Promise<undefined> {
     this.#shownUids.set(keyOf(workflow), runUidOf(workflow));
-    const cost = this.#deps.runCosts?.shownOf(workflow, status);
+    const cost = this.#deps.runCosts.shownOf(workflow, status);
     await this.#deps.writer.write(workflow, { ...status, ...defined({ cost }) });
     this.#events.recordChange(workflow, status);
     return undefined;

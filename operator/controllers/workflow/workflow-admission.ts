@@ -5,7 +5,6 @@ import { RunAdmission, runRoomOf, type Claim } from '#core/workflow/admission/ru
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { usualCopyBytes, weightOf } from '#core/workflow/admission/workflow-weight.ts';
 import { keyOf } from '#io/kube/object.ts';
-import { workflowAt } from '../../objectless/objectless-runs.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
 import { largeBytesOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -94,7 +93,7 @@ export class WorkflowAdmission {
 
   /** Counts the Workflow as it is now. Returns what its run needs, if it is to have one. */
   #weigh(key: string, planned?: Planned): Claim | undefined {
-    const [workflow, before] = [workflowAt(key, this.#deps), this.#weighed.get(key)];
+    const [workflow, before] = [this.#deps.objectless.workflowAt(key), this.#weighed.get(key)];
     this.#countCopy(before, -1);
     if (workflow === undefined) {
       this.#weighed.delete(key);

@@ -112,7 +112,6 @@ function onObjectless(
   changed: (key: string) => void,
   loaded: (ref: ConnectionRef) => void,
 ): readonly (() => void)[] {
-  if (objectless === undefined) return [];
   return [objectless.subscribe(({ key }) => changed(key)), objectless.onLoaded(loaded)];
 }
 

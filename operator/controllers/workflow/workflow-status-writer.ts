@@ -120,7 +120,7 @@ export class WorkflowStatusWriter {
     if (!isObjectless(workflow)) return 0;
     const { objectless, nowMs } = this.#deps;
     const { uid } = workflow.metadata;
-    const restMs = Math.min(objectlessRest.mostMs, (objectless?.size ?? 0) * objectlessRest.msPerRun);
+    const restMs = Math.min(objectlessRest.mostMs, objectless.size * objectlessRest.msPerRun);
     return restMs - (nowMs() - Math.max(this.#writtenAtMs.get(uid) ?? 0, this.#computedAtMs.get(uid) ?? 0));
   }
 
@@ -160,7 +160,7 @@ export class WorkflowStatusWriter {
 
   async #store(workflow: Workflow, patch: object): Promise<void> {
     const { client, reflectors, objectless } = this.#deps;
-    if (isObjectless(workflow)) await objectless?.patchStatus(workflow, patch);
+    if (isObjectless(workflow)) await objectless.patchStatus(workflow, patch);
     else reflectors.workflows.adopt(await this.#patch(client, workflow, patch));
   }
 

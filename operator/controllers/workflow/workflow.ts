@@ -8,7 +8,6 @@ import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { slotBytes } from '#core/workflow/state/slots.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
-import { workflowAt } from '../../objectless/objectless-runs.ts';
 import { NotBegun } from '../../runs/recovery/not-begun.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
@@ -83,7 +82,7 @@ export class WorkflowController implements Controller {
 
   /** A Workflow counts as deleted as soon as its namespace is being deleted. */
   #wanted(key: string): Workflow | undefined {
-    const workflow = workflowAt(key, this.#deps);
+    const workflow = this.#deps.objectless.workflowAt(key);
     return workflow !== undefined && this.#deps.deletedNamespaces.isGoing(workflow) ? undefined : workflow;
   }
 
@@ -123,7 +122,7 @@ export class WorkflowController implements Controller {
     if ('reason' in home) return this.#runless.wait(workflow, home);
     const [driver] = await Promise.all([
       this.#take(key, workflow, { planned: planned.value, ...home }),
-      this.#deps.history?.prepare(workflow, plan, home.connection.ref.name),
+      this.#deps.history.prepare(workflow, plan, home.connection.ref.name),
     ]);
     if (driver === 'Later') return { requeueAfterMs: beginAgainMs };
     if (driver === undefined)
@@ -190,7 +189,7 @@ export class WorkflowController implements Controller {
     const status = this.#statusOf(key, workflow, driver);
     if (status.finishedAt !== undefined) {
       if (!hasEnded(driver)) return undefined;
-      if ((await this.#deps.history?.add(workflow, status, driver)) === 'Later')
+      if ((await this.#deps.history.add(workflow, status, driver)) === 'Later')
         return { requeueAfterMs: recordAgainMs };
     }
     const { again, written } = await writer.writeIfDue(workflow, status, () => completed(status, driver));
@@ -228,8 +227,8 @@ export class WorkflowController implements Controller {
     const status = runStatus(workflow, driver, this.#begun.lostBefore(key), this.#deps);
     const { history, runCosts } = this.#deps;
     const { plan, told } = driver.run;
-    const cost = runCosts?.shownOf(workflow, status, { plan, heardTasks: told.workers.size });
-    return { ...status, ...defined({ expectedEnd: history?.expectedEnd(driver), cost }) };
+    const cost = runCosts.shownOf(workflow, status, { plan, heardTasks: told.workers.size });
+    return { ...status, ...defined({ expectedEnd: history.expectedEnd(driver), cost }) };
   }
 }
 

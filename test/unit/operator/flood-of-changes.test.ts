@@ -13,6 +13,7 @@ import { DeletedNamespaces } from '#operator/observed/deleted-namespaces.ts';
 import { workflowGroups } from '#operator/observed/object-groups.ts';
 import { hasWorker } from '#operator/observed/serving-workers.ts';
 import { copiesOf, CountingCopy } from '../../support/object-copies.ts';
+import { noObjectlessRuns } from '../../support/no-objectless-runs.ts';
 
 const objectOf = (name: string, spec: object, generation: number): unknown => {
   const versions = { generation, resourceVersion: String(generation), creationTimestamp: '2026-01-01T00:00:00Z' };
@@ -40,7 +41,8 @@ async function aCluster(waiting = 0) {
   const deps = {
     ...{ reflectors, depths: silent, stalled: silent, stuckPools: silent, nowMs: () => 0, config: {} },
     ...{ silent, deletedNamespaces: new DeletedNamespaces(), brokerFacts: silent, valueStoreTroubles: silent },
-    timers: processTimers,
+    ...{ timers: processTimers, askedPools: silent, objectless: noObjectlessRuns(reflectors.workflows) },
+    runCosts: { shownOf: () => undefined },
     connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },
     engines: { engines: () => [], onOpen: () => undefined, reroute: () => 0, keepOnly: () => undefined },
     client: { call: () => Promise.resolve('{"metadata":{}}') },

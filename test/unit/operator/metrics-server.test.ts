@@ -31,7 +31,7 @@ async function openWith(reflectors: object, share = allNamespaces): Promise<Prom
       loops: new Map(),
       workflows: () => [],
       share,
-      connections: { namespaces: () => new Set<string>() },
+      connections: { listReady: () => [], namespaces: () => new Set<string>() },
     }),
     nowMs: () => 0,
   };

@@ -45,11 +45,12 @@ function live(seconds: number, at: (second: number) => Second, more: object = {}
   let shown: AheadStatus | undefined;
   let lookAgainAtMs: number | undefined;
   const forecasts = { of: () => ({ expected: now.expected ?? [], ending: now.ending ?? [] }) };
+  const heldPods = { note: () => undefined };
   let scaling = new ScalingMemory();
-  let ahead = new PoolAhead({ forecasts, telemetry }, scaling);
+  let ahead = new PoolAhead({ forecasts, telemetry, heldPods }, scaling);
   for (let second = 0; second < seconds; second += 1) {
     now = at(second);
-    if (now.isNew === true) ahead = new PoolAhead({ forecasts, telemetry }, (scaling = new ScalingMemory()));
+    if (now.isNew === true) ahead = new PoolAhead({ forecasts, telemetry, heldPods }, (scaling = new ScalingMemory()));
     const pool = { metadata: {}, spec: { concurrency: 1, autoscaling }, status: { ahead: shown } } as WorkerPool;
     const facts = { pool, spec: scalingSpecOf(pool), seen: seenIn(now, replicas), startMs: 60_000, taskMs: undefined };
     const verdict = ahead.decide({ ...facts, nowMs: second * 1_000 });

@@ -3,6 +3,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { mayHelpToWait, RunHistory } from '#operator/history/run-history.ts';
+import { realPorts } from '#operator/term-ports.ts';
 import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
 
 /** Client and driver are not reached, because the connection comes first. */
@@ -11,6 +12,7 @@ test('an ended run waits a moment for its record, but not for ever', async () =>
   const warnings: string[] = [];
   const quiet = (): void => undefined;
   const history = new RunHistory({
+    store: realPorts.pastRuns,
     client: undefined as unknown as KubeClient,
     // The Redis of the run has gone away.
     connections: { get: () => ({ state: 'Opening' }) },

@@ -11,7 +11,13 @@ test.each([
 ])('the writer forgets $forgotten if a Workflow that waited $what', async ({ now, forgotten }) => {
   const forgot: string[] = [];
   const writer = { writeIfDue: () => Promise.resolve({ written: false }), forget: (uid: string) => forgot.push(uid) };
-  const deps = { writer, admission: { release: () => undefined }, config: {}, nowMs: () => 0 };
+  const deps = {
+    writer,
+    admission: { release: () => undefined },
+    runCosts: { shownOf: () => undefined },
+    config: {},
+    nowMs: () => 0,
+  };
   const statuses = new RunlessStatuses(deps as never, {} as never);
   await statuses.wait(workflow('old'), { reason: 'OperatorFull', message: 'no room', againMs: 1 });
   statuses.forgetPredecessor('a/w', now);

@@ -8,6 +8,7 @@ import { readCanvas, type CanvasReading } from '#operator/controllers/canvas/rea
 import { takeCanvases, type Intake } from '#operator/controllers/canvas/take-canvas.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import { canvasFacts, group, runMessage, sig, workflowOf } from '../../support/sent-canvas.ts';
+import { noObjectlessRuns } from '../../support/no-objectless-runs.ts';
 
 const { queue } = canvasFacts;
 const mib = 2 ** 20;
@@ -19,6 +20,7 @@ async function taking(readings: readonly CanvasReading[]) {
     events: { recordEvent: (event: object) => events.push(event) },
     log: { warn: (fields: object) => logged.push(fields) },
     nowMs: () => 0,
+    objectless: noObjectlessRuns(),
     reflectors: { workflows: { expected: { add: () => undefined } } },
     client: { call: () => Promise.resolve('{"metadata": {}}') },
   };

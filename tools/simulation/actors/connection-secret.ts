@@ -8,7 +8,10 @@ export const secretName = { namespace: 'team', name: 'arpeggio' } as const;
 /** Hosts that it names. */
 export const secretHosts: readonly string[] = ['redis', 'broker'];
 
+/** Creates the Secret, and its namespace. */
 export function createSecret(api: FakeApiServer, isElsewhere: boolean): void {
+  const metadata = { name: secretName.namespace };
+  api.handle({ method: 'POST', path: collectionPath(resources.namespaces), body: JSON.stringify({ metadata }) });
   const text = (url: string): string => Buffer.from(url).toString('base64');
   const broker = text(`redis://${isElsewhere ? 'broker' : 'redis'}:6379/0`);
   const data = { broker, results: text('redis://redis:6379/0') };

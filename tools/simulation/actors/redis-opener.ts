@@ -14,8 +14,8 @@ export interface RedisOpenerOptions {
   readonly home: FakeRedis;
   readonly broker: FakeRedis;
   readonly linkTo: (server: FakeRedis) => Link;
-  /** What the broker of a connection can do. Default: nothing that anyone would ask for. */
-  readonly brokerOver?: (() => Partial<OperatorBroker>) | undefined;
+  /** What the broker of a connection can do. */
+  readonly brokerOver: () => Partial<OperatorBroker>;
 }
 
 const everyRedis: Partial<OperatorBroker> = {
@@ -34,7 +34,7 @@ export class RedisOpener {
   }
 
   /** As `openConnection`; the databases are never anybody else's. */
-  readonly open: typeof openConnection = async (ref, { settings, version }) => {
+  readonly open: typeof openConnection = async (ref, { settings, version, cluster }) => {
     const { home, broker, brokerOver } = this.#options;
     try {
       const [results, queues] = await Promise.all([this.#connect(home), this.#connect(broker)]);
@@ -43,9 +43,10 @@ export class RedisOpener {
         ref,
         settings,
         version,
-        broker: { ...everyRedis, ...brokerOver?.() },
+        namespaceUid: cluster,
+        broker: { ...everyRedis, ...brokerOver() },
         brokerClient: queues,
-        results,
+        results: Object.defineProperties(results, Object.getOwnPropertyDescriptors(home.record.client())),
       };
       return ok({ ...connection, ...servers } as unknown as OpenConnection);
     } catch {
@@ -78,6 +79,7 @@ export class RedisOpener {
 /** What the product's keeper sees of a client of Redis. It never comes back after a break. */
 class RedisClient {
   readonly runId: string;
+  readonly options = { db: 0 };
   readonly #server: FakeRedis;
   readonly #link: Link;
   #onClose: (() => void)[] = [];

@@ -77,18 +77,21 @@ export class CostOperator {
   }): Promise<void> {
     const { timeline, redis } = this.#around;
     const clock = timeline.clockOf(this.actor);
+    const nowMs = (): number => clock.nowMs();
     const depths = {
       get: () => this.#reading,
       subscribe: (listener: (change: DepthChange) => void) => (this.#listeners.add(listener), () => undefined),
     };
     const objectless = { subscribe: () => () => undefined };
     const { signal: term } = new AbortController();
-    const costs = openCosts({ ...deps, depths, objectless, nowMs: () => clock.nowMs() }, term);
+    const costs = openCosts({ ...deps, depths, objectless, nowMs }, term);
     const results = redis.client(linkToRedis(this.#around, this.actor, this.#options.witness));
     const connection = { ref, results, settings: { resultKeyPrefix: '' } } as OpenConnection;
     const folder = new AttemptFolder(connection, {
       ...{ ...deps, ...costs, term, sharedConnections: [], history: { maxRuns: 100, maxAgeMs: 3_600_000 } },
-      observed: new ObservedAttempts(deps.reflectors, depths),
+      observed: new ObservedAttempts(deps.reflectors, depths, nowMs),
+      nowMs,
+      newToken: () => `${this.actor.name} at ${timeline.nowMs}`,
     });
     const poll = (): void => {
       this.#readLeases();

@@ -1,5 +1,3 @@
-import crypto from 'node:crypto';
-import { syncBuiltinESMExports } from 'node:module';
 import { isoOf } from '#core/base/iso-date.ts';
 import { dayOf } from '#core/cost/cost-limits.ts';
 import { KeptCosts } from '#io/cost/kept-costs.ts';
@@ -11,7 +9,6 @@ import { judgeCosts } from '../oracle/cost-judge.ts';
 import { Findings } from '../oracle/findings.ts';
 import { FakeApiServer } from '../servers/fake-api-server.ts';
 import { namespace } from '../surroundings.ts';
-import { replaced } from '../replaced.ts';
 import type { WorldOptions } from '../world.ts';
 import { CostObjects } from './cost-objects.ts';
 import { CostOperator } from './cost-operator.ts';
@@ -82,19 +79,8 @@ export class CostWorld implements CostSurroundings {
   /** Throws the `Violation` if a promise is broken. */
   async run(): Promise<void> {
     const { timeline } = this;
-    // The fold asks the process for the time and for the token of a turn.
-    const undo = [
-      replaced(Date, 'now', () => () => Math.floor(epochMs + timeline.nowMs)),
-      replaced(crypto, 'randomUUID', () => () => `0-0-0-0-${(this.#serial += 1)}`),
-    ];
-    syncBuiltinESMExports();
-    try {
-      this.#eachSecond();
-      await timeline.run(() => timeline.nowMs >= this.#endsAtMs || this.#errors.length > 0, Infinity);
-    } finally {
-      for (const each of undo) each();
-      syncBuiltinESMExports();
-    }
+    this.#eachSecond();
+    await timeline.run(() => timeline.nowMs >= this.#endsAtMs || this.#errors.length > 0, Infinity);
     if (this.#errors.length > 0) throw this.#errors[0];
     const [pools, kept] = await Promise.all([this.#kept.pools(dayOf(epochMs)), this.#kept.runs(runs)]);
     const booked = runs.map((run) => ({ run, kept: kept.get(run), shown: this.#objects.statusOf(run).cost }));

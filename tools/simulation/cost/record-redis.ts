@@ -67,6 +67,8 @@ export class RecordRedis implements Server {
 
   #eval(source: string, [count, ...words]: Words): unknown {
     const [keys, args] = [words.slice(0, Number(count)), words.slice(Number(count))];
+    // Nobody in a world looks at the charts.
+    if (keys[0]?.startsWith('arp:trend:') === true) return 1;
     if (source !== writeNotesScript) return keys.length === 4 ? this.#take(keys, args) : this.#finish(keys, args);
     if (args[0] !== '') this.#list(keys[0]!).unshift(args[0]!);
     return null;

@@ -85,6 +85,8 @@ export interface FaultsOptions {
   readonly strengths: ReadonlyMap<FaultKind, number>;
   /** Only these strike: a script that is being shrunk. */
   readonly only?: ReadonlySet<string> | undefined;
+  /** Shifts the count of the occasions at operators, so that other calls of theirs are struck. Default 0. */
+  readonly variant?: number | undefined;
   readonly nowMs: () => number;
 }
 
@@ -119,11 +121,11 @@ export class Faults {
 
   /** The key of the fault, if it strikes here and now. */
   strike(kind: FaultKind, place: string): string | undefined {
-    const { strengths, seed, only } = this.#options;
+    const { strengths, seed, only, variant = 0 } = this.#options;
     const strength = this.#isQuiet ? undefined : strengths.get(kind);
     if (strength === undefined) return undefined;
     const site = `${kind}@${place}`;
-    const nth = (this.#asked.get(site) ?? 0) + 1;
+    const nth = (this.#asked.get(site) ?? (place.startsWith('operator') ? variant : 0)) + 1;
     this.#asked.set(site, nth);
     const key = `${site}#${nth}`;
     const strikes = only === undefined ? hashOf(key, seed) / 4_294_967_296 < strength : only.has(key);

@@ -78,7 +78,10 @@ export class Timeline {
 
   resume(actor: Actor): void {
     // In the order in which they would have come: no connection turns its lines about.
-    for (const [nth, { what, run, kind }] of actor.resume().entries()) {
+    for (const [nth, deferred] of actor.resume().entries()) {
+      const { what, kind } = deferred;
+      // One of them may take a later one back, as a timer is cleared.
+      const run = (): void => ((deferred as Happening).isOff ? undefined : deferred.run());
       this.#add({ atMs: this.nowMs + nth * 0.0001, actor, what, run, kind });
     }
   }

@@ -22,12 +22,14 @@ const forbidden: readonly (readonly [object: object, name: string])[] = [
   [process, 'hrtime'],
 ];
 
+export class Trapped extends Error {}
+
 const RealDate = Date;
 
 /** A date of a given moment is arithmetic; the date of now is a look at the clock. */
 class TrappedDate extends RealDate {
   constructor(...given: ConstructorParameters<typeof RealDate> | []) {
-    if (given.length === 0) throw new Error('new Date() was called inside a simulated world');
+    if (given.length === 0) throw new Trapped('new Date() was called inside a simulated world');
     super(...given);
   }
 }
@@ -40,7 +42,7 @@ export function setTraps(): () => void {
   const before = forbidden.map(([object, name]) => Object.getOwnPropertyDescriptor(object, name));
   for (const [object, name] of forbidden) {
     const value = (): never => {
-      throw new Error(`${name} was called inside a simulated world`);
+      throw new Trapped(`${name} was called inside a simulated world`);
     };
     Object.defineProperty(object, name, { value, configurable: true, writable: true });
   }

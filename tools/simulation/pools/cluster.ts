@@ -114,6 +114,19 @@ export class SimulatedCluster {
     });
   }
 
+  /** The node of a pod is off. Its object stays as it was, until the node controller marks it and later removes it. */
+  loseNodeOf(
+    pod: SimulatedPod,
+    { noticedAfterMs, removedAfterMs }: { readonly noticedAfterMs: number; readonly removedAfterMs: number },
+  ): void {
+    const { worker } = pod;
+    // No kubelet starts it again.
+    pod.worker = undefined;
+    worker?.kill();
+    this.#later(noticedAfterMs, 'a node does not answer', () => this.#call(pod.lostNodePatch));
+    this.#later(removedAfterMs, 'the pods of a lost node are removed', () => this.#remove(pod));
+  }
+
   /** A node is drained: one of its pods is asked to go, whatever it runs. */
   drain(which: number): void {
     const active = this.pods.filter(({ isActive }) => isActive);

@@ -1,22 +1,13 @@
-import type { ControllerDeps, ControllerSetup } from '#operator/controllers/controller-deps.ts';
-import { createTaskQueueController } from '#operator/controllers/task-queue/task-queue.ts';
-import { createWorkerPoolController } from '#operator/controllers/worker-pool/worker-pool-setup.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Link } from '../kernel/link.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 
-/** The product's controllers of queues and pools. */
-export const poolSetups: readonly ((deps: ControllerDeps) => ControllerSetup)[] = [
-  createTaskQueueController,
-  createWorkerPoolController,
-];
-
 /** What an operator that scales a pool does with its broker, beside reading depths. */
 export type PoolBroker = Pick<
   OperatorBroker,
-  'hasLease' | 'retire' | 'rest' | 'resume' | 'answerWhereKnown' | 'setRules'
+  'hasLease' | 'retire' | 'rest' | 'resume' | 'answerWhereKnown' | 'setRules' | 'heldIds' | 'takeBack'
 >;
 
 /** What an operator needs that scales a pool. */

@@ -1,5 +1,6 @@
 import type { TakenMessages } from '#io/brokers/broker-depths.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
+import { messageId } from '#io/brokers/message-text.ts';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { DepthQuestion, DepthReader } from '#operator/depths/depth-reader.ts';
@@ -211,6 +212,15 @@ export class PoolWorld implements PoolPorts {
         ),
       retire: (podUid, end, upTo) =>
         toBroker.call('retire', () => broker.change(({ broker: queues }) => queues.retire(podUid, end, upTo))),
+      heldIds: (podUid) =>
+        toBroker.call('read held ids', () =>
+          broker.data.broker
+            .heldUnder('')
+            .filter(({ tag }) => parseTag(tag)?.podUid === podUid)
+            .flatMap(({ text }) => messageId(text) ?? []),
+        ),
+      takeBack: (podUid) =>
+        toBroker.call('take back', () => broker.change(({ broker: queues }) => queues.takeBack(podUid))),
       rest: (podUids, forMs) =>
         toBroker.call('rest', () => broker.change(({ broker: queues }) => queues.rest(podUids, forMs))),
       resume: (podUids) => toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.resume(podUids))),

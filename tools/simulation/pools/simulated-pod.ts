@@ -133,6 +133,15 @@ export class SimulatedPod {
     return this.#patch({ status: { phase: 'Pending', conditions } }, 'status');
   }
 
+  /** What the node controller says while the kubelet is silent. */
+  get lostNodePatch(): KubeRequest {
+    const conditions = [
+      { type: 'Ready', status: 'False' },
+      { type: 'ContainersReady', status: 'True' },
+    ];
+    return this.#patch({ status: { conditions } }, 'status');
+  }
+
   deletionPatch(nowText: string): KubeRequest {
     return this.#patch({ metadata: { deletionTimestamp: nowText } });
   }

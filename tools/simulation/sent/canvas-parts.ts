@@ -1,17 +1,11 @@
 import type { CanvasBroker, WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-store.ts';
 import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
-import { createCanvasQueueController } from '#operator/controllers/canvas/canvas-queue.ts';
-import { createCanvasResultController } from '#operator/controllers/canvas/canvas-result-setup.ts';
-import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
-import type { Timers } from '#core/base/timers.ts';
-import { secretName } from '../actors/connection-secret.ts';
+import type { TermPorts } from '#operator/term-ports.ts';
 import type { Link } from '../kernel/link.ts';
 import { canvasQueue } from '../queues.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import type { RedisData } from '../servers/redis-data.ts';
-
-export const canvasSetups = [createCanvasQueueController, createCanvasResultController];
 
 /** The queue for canvases over a connection. No client revokes, and no worker declares a route. */
 export function linkedCanvases(redis: FakeRedis, link: Link): CanvasBroker {
@@ -53,26 +47,8 @@ export function linkedObjectless(redis: FakeRedis, link: Link): ObjectlessStore 
   return Object.fromEntries(linked) as unknown as ObjectlessStore;
 }
 
-const pollMs = 250;
-
-/** The depth of the queue for canvases, as the poller tells it: now and then, and only when it has changed. */
-export function canvasDepths(redis: FakeRedis, timers: Timers, term: AbortSignal): ControllerDeps['depths'] {
-  let depth = 0;
-  const listeners = new Set<(change: object) => void>();
-  const poll = (): void => {
-    if (term.aborted) return;
-    const before = depth;
-    if (redis.isUp) depth = redis.data.canvases.length;
-    if (depth !== before)
-      for (const listener of listeners) listener({ ref: secretName, queues: new Set([canvasQueue]) });
-    timers.after(pollMs, poll);
-  };
-  poll();
-  return {
-    get: () => ({ waiting: new Map([[canvasQueue, depth]]) }),
-    subscribe: (listener: (change: object) => void) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
-  } as unknown as ControllerDeps['depths'];
+/** Reads the depth of the queue for canvases, and of no other. */
+export function canvasDepths(redis: FakeRedis, link: Link): Pick<TermPorts, 'readDepths' | 'pollEveryMs'> {
+  const read = () => ({ waiting: new Map([[canvasQueue, redis.data.canvases.length]]), held: new Map(), leases: [] });
+  return { pollEveryMs: 250, readDepths: () => link.call('read depths', read) };
 }

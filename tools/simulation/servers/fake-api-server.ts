@@ -15,7 +15,7 @@ interface DeleteOptions {
 
 export interface ApiServerOptions {
   readonly nowText: () => string;
-  readonly newUid: () => string;
+  readonly newUid: (collection: string) => string;
   /** What admission says against a change of an object: throws `ApiRefusal`. */
   readonly admission?: (before: StoredObject, after: StoredObject, at: Place) => void;
 }
@@ -145,13 +145,13 @@ export class FakeApiServer {
 
   #create(at: Place, given: StoredObject): ApiAnswer {
     const { newUid, nowText } = this.#options;
-    const name = newNameOf(given, at, () => newUid().slice(-5));
+    const name = newNameOf(given, at, () => newUid(at.collection).slice(-5));
     const place = { ...at, name };
     if (this.#known(place) !== undefined) return refusal(409, 'AlreadyExists', `"${name}" already exists`);
     const { status: _status, ...rest } = given;
     const counted = hasGeneration(at) ? { generation: 1 } : {};
     const metadata = {
-      ...{ ...given.metadata, name, namespace: at.namespace, uid: newUid() },
+      ...{ ...given.metadata, name, namespace: at.namespace, uid: newUid(at.collection) },
       ...{ ...counted, creationTimestamp: nowText() },
     };
     return { status: 201, body: this.#write(place, { ...rest, metadata }, undefined) };

@@ -1,3 +1,4 @@
+import { RecordRedis } from '../cost/record-redis.ts';
 import type { Server } from '../kernel/link.ts';
 import { Actor } from '../kernel/actor.ts';
 import { epochMs, type Timeline } from '../kernel/timeline.ts';
@@ -20,7 +21,7 @@ type Refused = 'Growth' | 'Writes';
 const reading: ReadonlySet<string> = new Set([
   ...['connect', 'ping', 'nowMs', 'read', 'registered', 'revisions', 'read results', 'glance at results'],
   ...['find messages', 'ask', 'revoke', 'read depths', 'read the ledger', 'look for a lease'],
-  ...['read canvases', 'read objectless'],
+  ...['read canvases', 'read objectless', 'read held ids', 'read past runs'],
 ]);
 /** Calls that need no memory. */
 const shrinking: ReadonlySet<string> = new Set([
@@ -48,6 +49,8 @@ const noticeMs = 20;
  */
 export class FakeRedis implements Server {
   readonly actor: Actor;
+  /** What operators keep of attempts, costs and trends. It answers at once, and loses nothing. */
+  readonly record = new RecordRedis();
   /** Told of every message that reaches a queue, as long as it is no memory of an earlier life. */
   onPushed: (message: string, queue: string) => void = () => undefined;
   onAnnounced: (id: string, text: string) => void = () => undefined;

@@ -2,6 +2,7 @@ import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { MemoryInquiries } from '#io/brokers/memory/memory-inquiries.ts';
+import type { NewPastRun } from '#io/history/redis/redis-history.ts';
 import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-store.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
@@ -16,6 +17,8 @@ export interface RedisData {
   readonly cache: MemoryCacheStore;
   readonly inquiries: MemoryInquiries;
   readonly objectless: MemoryObjectlessStore;
+  /** The history, by the UIDs of the runs. */
+  readonly pastRuns: Map<string, NewPastRun>;
   /** The messages in the queue for canvases, the oldest first. */
   readonly canvases: string[];
 }
@@ -30,7 +33,14 @@ export function emptyData(nowMs: () => number, pushed: (message: string, queue: 
   const inquiries = new MemoryInquiries(nowMs);
   const ofCanvases = { objectless: new MemoryObjectlessStore(), canvases: [] };
   const ofResults = { results: new FakeResults(), cache: new MemoryCacheStore({ nowMs }) };
-  return { runs: new MemoryRunStore({ push, nowMs }), broker, inquiries, ...ofResults, ...ofCanvases };
+  return {
+    runs: new MemoryRunStore({ push, nowMs }),
+    broker,
+    inquiries,
+    pastRuns: new Map(),
+    ...ofResults,
+    ...ofCanvases,
+  };
 }
 
 export function publicationOf({ queue, priority }: Destination, text: string): Publication {

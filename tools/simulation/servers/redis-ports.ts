@@ -13,6 +13,7 @@ import type { AdvanceAnswer, AdvanceRequest, StoredRun } from '#core/workflow/st
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { RestoreAnswer, RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import type { RunBroker, RunsCache } from '#operator/runs/ports/run-ports.ts';
+import type { TermPorts } from '#operator/term-ports.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Link } from '../kernel/link.ts';
 import type { FakeRedis } from './fake-redis.ts';
@@ -55,14 +56,19 @@ export function linkedRunStore(
       (data.runs as unknown as Record<string, (...args: unknown[]) => Promise<unknown>>)[method]!(...args);
     // It is called for each shard, and its answer shares nothing with the store.
     if (method === 'registered') return redis.data.runs.registered(args[0] as number);
+    if (method === 'takeShard') return takeShard(args[0] as number);
     if (reading.has(method)) return operate(redis.data).then(detached);
     if (method === 'advance') return witnessed(redis, args as [RunKey, AdvanceRequest], { operate, witness, client });
     return changed(method, args, redis.change(operate));
   };
+  const takeShard = (shard: number): Promise<number> => {
+    const taking = redis.change(({ runs }) => runs.takeShard(shard));
+    void taking.then((fence) => witness.took(shard, fence, client.name));
+    return taking;
+  };
   const changed = async (method: string, args: unknown[], answering: Promise<unknown>): Promise<unknown> => {
     const holding = method === 'restore' ? redis.data.runs.read(args[0] as RunKey) : undefined;
     const [answer, after] = await Promise.all([answering, holding]);
-    if (method === 'takeShard') witness.took(args[0] as number, answer as number, client.name);
     if (method === 'restore' && (answer as RestoreAnswer).ok)
       witness.restored(...(args as [RunKey, RestoreRequest]), after);
     if (method === 'begin') witness.began((args[0] as { readonly uid: string }).uid, answer as BeginAnswer);
@@ -130,6 +136,17 @@ export function linkedCache(redis: FakeRedis, link: Link): RunsCache {
   };
 }
 
+/** The history of the one namespace, over a connection. No world has enough runs to reach its bounds. */
+export function linkedPastRuns(redis: FakeRedis, link: Link): TermPorts['pastRuns'] {
+  const timesOf = (shape: string) =>
+    [...redis.data.pastRuns.values()].flatMap(({ timed }) => (timed?.shape === shape ? [timed.times] : [])).reverse();
+  return {
+    add: (_, run) =>
+      link.call('add past run', () => redis.change(({ pastRuns }) => void pastRuns.set(run.summary.uid, run))),
+    times: (_, shape) => link.call('read past runs', () => timesOf(shape)),
+  };
+}
+
 /** Workers as remote control reaches them. */
 export interface AskedWorkers {
   readonly revoke: (ids: ReadonlySet<string>) => void;
@@ -155,7 +172,13 @@ export function linkedRunBroker(redis: FakeRedis, link: Link, { revoke, ask }: A
 }
 
 export const failures = {
-  runs: (why: string) => new RunStoreUnavailable(why),
-  results: (why: string) => new ResultStoreUnavailable(why),
-  broker: (why: string) => new BrokerUnavailable(why),
+  runs: shared((why) => new RunStoreUnavailable(why)),
+  results: shared((why) => new ResultStoreUnavailable(why)),
+  broker: shared((why) => new BrokerUnavailable(why)),
 } as const;
+
+/** One error for each reason. Calls for all shards fail together, and each new error would collect a stack. */
+function shared(make: (why: string) => Error): (why: string) => Error {
+  const made = new Map<string, Error>();
+  return (why) => made.get(why) ?? made.set(why, make(why)).get(why)!;
+}

@@ -1,0 +1,106 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
+import { controllerSetups } from '#operator/controllers/controller-setups.ts';
+import type { ConnectionWork, Job } from '#operator/maintenance/job.ts';
+import { jobs } from '#operator/maintenance/jobs.ts';
+import type { Canvas } from '../../tools/simulation/canvas/canvas.ts';
+import { smallWorld } from '../../tools/simulation/exhaustive.ts';
+import { Actor } from '../../tools/simulation/kernel/actor.ts';
+import { Chance } from '../../tools/simulation/kernel/chance.ts';
+import { replaced } from '../../tools/simulation/replaced.ts';
+import { namespace } from '../../tools/simulation/surroundings.ts';
+import { drawSwarm, type Swarm } from '../../tools/simulation/swarm.ts';
+import { World } from '../../tools/simulation/world.ts';
+
+const bare = { args: [], kwargs: '{}', immutable: false, link: [], linkError: [] };
+const oneTask: Canvas = {
+  root: { kind: 'task', task: 't1', outcomes: ['succeeds'], result: '1', ...bare },
+  finally: [],
+};
+const pool = {
+  ...{ concurrency: 1, tasksPerSlot: 1, minReplicas: 2, maxReplicas: 2, scaleDownDelayMs: 0, idleTimeoutMs: 0 },
+  ...{ drainMs: 3_600_000, startMs: 50, pollEveryMs: 1_000, taskMs: 60_000, edits: 0, canRest: true },
+};
+
+/** A world with one task, in which nothing happens but what the test adds. */
+function worldWith(change: Partial<Swarm>) {
+  const swarm = smallWorld(oneTask, change).swarm!(drawSwarm(new Chance(1, 'swarm'), { kinds: [] }));
+  const told: { readonly atMs: number; readonly what: string }[] = [];
+  const world = new World({ seed: 1, swarm, canvases: [oneTask], tell: (atMs, _, what) => told.push({ atMs, what }) });
+  return {
+    world,
+    at: (atMs: number, run: () => void) => world.timeline.at(atMs, new Actor('test'), 'the test acts', run),
+    secondsUntil: (text: string) => (told.find(({ what }) => what.includes(text))?.atMs ?? Infinity) / 1_000,
+    busyPod: () => world.pool!.cluster.pods.find(({ worker }) => worker?.busy === 1),
+  };
+}
+
+test.for([
+  ['without a pool', {}],
+  ['with a pool', { pool }],
+] as const)('a simulated leader %s has every controller, and keeps the history', async ([, change]) => {
+  const { world } = worldWith(change);
+  await world.run();
+  expect(world.operators.flatMap(({ term }) => term?.loops.size ?? [])).toEqual([controllerSetups.length]);
+  const pastRuns = [...world.home.data.pastRuns.values()];
+  expect(pastRuns).toMatchObject([{ summary: { uid: world.cases[0]?.uid, state: 'Succeeded' } }]);
+});
+
+test('every job works in a simulated leader, except those for servers that no world has', async () => {
+  const idle = new Set(Object.keys(jobs));
+  const noting = <W extends ConnectionWork>(name: string, work: W | undefined): W | undefined =>
+    work && {
+      ...work,
+      ...(work.run && { run: () => (idle.delete(name), work.run?.()) }),
+      ...(work.see && { see: (change) => (idle.delete(name), work.see?.(change)) }),
+    };
+  for (const name of idle) {
+    const noted = (real: Job): Job => {
+      return (...given) => {
+        const work = noting(name, real(...given));
+        return work && { ...work, onConnection: (scope) => noting(name, work.onConnection?.(scope)) };
+      };
+    };
+    onTestFinished(replaced<Record<string, Job>, string>(jobs, name, noted));
+  }
+  await worldWith({ pool, taskMs: 60_000 }).world.run();
+  expect([...idle]).toEqual(['readQueueFacts', 'checkValueStore', 'deleteStaleValues', 'copyPastRuns']);
+});
+
+test('the task of a lost node runs again a minute after Kubernetes has noticed, long before its pod is removed', async () => {
+  const { world, at, secondsUntil, busyPod } = worldWith({ pool, taskMs: 60_000 });
+  at(2_000, () => {
+    const pod = busyPod()!;
+    world.faults.note(`PodVanishes@${pod.name}`);
+    world.pool!.cluster.loseNodeOf(pod, { noticedAfterMs: 40_000, removedAfterMs: 340_000 });
+  });
+  let shown: unknown;
+  at(60_000, () => (shown = world.api.objects(collectionPath(resources.workflows))[0]?.status));
+  await world.run();
+  expect(shown).toMatchObject({ silentWorker: { pod: 'pool-1' } });
+  const seconds = secondsUntil('handed back what a worker held that vanished with its node');
+  expect(seconds).toBeGreaterThanOrEqual(2 + 40 + 60);
+  expect(seconds).toBeLessThan(2 + 40 + 60 + 15);
+  expect(world.cases[0]?.finished?.state).toBe('Succeeded');
+});
+
+test('the task of a namespace that is deleted is stopped, although its pod would wait for it', async () => {
+  const { world, at, busyPod } = worldWith({ pool, taskMs: 600_000 });
+  const { api, cases } = world;
+  const isBusy: boolean[] = [];
+  at(2_000, () => {
+    const body = JSON.stringify({ metadata: { deletionTimestamp: '2026-01-01T00:00:02Z' } });
+    const path = `${collectionPath(resources.namespaces)}/${namespace}`;
+    api.handle({ method: 'PATCH', path, body, contentType: 'application/merge-patch+json' });
+    isBusy.push(busyPod() !== undefined);
+    world.pool!.cluster.drain(world.pool!.cluster.pods.indexOf(busyPod()!));
+  });
+  // Kubernetes deletes the Workflows only after the pods.
+  at(15_000, () => {
+    isBusy.push(busyPod() !== undefined);
+    cases[0]!.deletedAtMs = world.timeline.nowMs;
+    api.handle({ method: 'DELETE', path: objectPath(resources.workflows, { namespace, name: 'w0' }) });
+  });
+  await world.run();
+  expect(isBusy).toEqual([true, false]);
+});

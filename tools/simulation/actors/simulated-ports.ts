@@ -1,0 +1,112 @@
+import { defined } from '#core/base/defined.ts';
+import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
+import type { ResultStore } from '#io/results/result-store.ts';
+import { RunEngine } from '#operator/runs/run-engine.ts';
+import type { TermPorts } from '#operator/term-ports.ts';
+import type { Actor } from '../kernel/actor.ts';
+import { Link } from '../kernel/link.ts';
+import { canvasDepths, linkedCanvases, linkedObjectless } from '../sent/canvas-parts.ts';
+import type { FakeRedis } from '../servers/fake-redis.ts';
+import {
+  failures,
+  linkedCache,
+  linkedPastRuns,
+  linkedResults,
+  linkedRunBroker,
+  linkedRunStore,
+} from '../servers/redis-ports.ts';
+import type { OperatorSurroundings } from './operator-surroundings.ts';
+import { RedisOpener } from './redis-opener.ts';
+
+/** How the terms of one operator process reach the simulated Redis. */
+export class SimulatedPorts {
+  readonly opener: RedisOpener;
+  readonly #actor: Actor;
+  readonly #around: OperatorSurroundings;
+  #tokens = 0;
+
+  constructor(actor: Actor, around: OperatorSurroundings) {
+    [this.#actor, this.#around] = [actor, around];
+    const { timeline, home, broker } = around;
+    const linkTo = (server: FakeRedis): Link => this.#linkTo(server, failures.runs);
+    this.opener = new RedisOpener({ timeline, actor, home, broker, linkTo, brokerOver: () => this.#broker() });
+  }
+
+  ofTerm(): TermPorts {
+    const { home, timeline } = this.#around;
+    return {
+      ...this.#depths(),
+      open: this.opener.open,
+      engineOn: (...given) => this.#engineOn(...given),
+      objectlessOn: () => Promise.resolve(linkedObjectless(home, this.#linkTo(home, failures.broker))),
+      resultsOn: () => this.#results(),
+      pastRuns: linkedPastRuns(home, this.#linkTo(home, failures.broker)),
+      newToken: () => `${this.#actor.name} ${timeline.nowMs} ${(this.#tokens += 1)}`,
+    };
+  }
+
+  /** Where no pool is scaled, the queues of tasks are not read. */
+  #depths(): Pick<TermPorts, 'readDepths' | 'pollEveryMs'> {
+    const { pool, broker, takesCanvases } = this.#around;
+    const linkTo = (server: FakeRedis): Link => this.#linkTo(server, failures.broker);
+    if (pool !== undefined) return pool.termPorts(this.#actor, linkTo);
+    if (takesCanvases) return canvasDepths(broker, linkTo(broker));
+    return {
+      pollEveryMs: Infinity,
+      readDepths: () => Promise.resolve({ waiting: new Map(), held: new Map(), leases: [] }),
+    };
+  }
+
+  #broker(): Partial<OperatorBroker> {
+    const { pool, broker, revoke } = this.#around;
+    const link = this.#linkTo(broker, failures.broker);
+    return {
+      ...pool?.brokerOver(link),
+      revoke: (ids) => link.call('revoke', () => revoke(ids)),
+      openCanvases: () => linkedCanvases(broker, this.#linkTo(broker, failures.broker)),
+    };
+  }
+
+  #results(): ResultStore {
+    const { home, hints } = this.#around;
+    return linkedResults(home, this.#linkTo(home, failures.results), hints.subscriptionOf(this.#actor));
+  }
+
+  #engineOn(...[connection, options, revoked]: Parameters<TermPorts['engineOn']>): RunEngine {
+    const { timeline, home, broker, chance, clockOffsetMs, pool, ports, store: witness } = this.#around;
+    const { log, isLeading, payloadLimits, memory } = options;
+    const toHome = this.#linkTo(home, failures.runs);
+    const engine = new RunEngine(
+      ports({
+        ...{ log, isLeading, payloadLimits, ...defined({ memory, revoked }) },
+        store: linkedRunStore(home, toHome, { client: this.#actor, witness }),
+        results: this.#results(),
+        cache: linkedCache(home, toHome),
+        broker: linkedRunBroker(broker, this.#linkTo(broker, failures.broker), this.#around),
+        clock: timeline.clockOf(this.#actor, clockOffsetMs),
+        newTag: () => `tag-${chance.between(0, 1e15).toString(36)}`,
+        // Workers without pods report to nobody.
+        capacityOf: pool === undefined ? this.#around.capacityOf : (queue) => options.capacityOf(connection, queue),
+      }),
+    );
+    return tellingSettings(engine, this.#around.asked);
+  }
+
+  #linkTo(server: FakeRedis, failure: (why: string) => Error): Link {
+    const { timeline, faults, chance, latencyMs, effects } = this.#around;
+    return new Link({ timeline, faults, chance, latencyMs, client: this.#actor, server, failure, witness: effects });
+  }
+}
+
+/** Passes all that is asked of the engine's runs through `asked`. */
+function tellingSettings(engine: RunEngine, asked: OperatorSurroundings['asked']): RunEngine {
+  const begin = engine.begin.bind(engine);
+  engine.begin = async (order) => {
+    const driver = await begin({ ...order, settings: asked(order.settings) });
+    if (driver === undefined || Object.hasOwn(driver, 'configure')) return driver;
+    const configure = driver.configure.bind(driver);
+    driver.configure = (settings) => configure(asked(settings));
+    return driver;
+  };
+  return engine;
+}

@@ -1,0 +1,54 @@
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { KubeClient } from '#io/kube/client.ts';
+import { KubeError } from '#io/kube/kube-error.ts';
+import { poolGroups, queueGroups } from '#operator/observed/object-groups.ts';
+import { canvasQueue } from '../queues.ts';
+import type { SentSwarm } from '../sent/sent-swarm.ts';
+import { secretName } from './connection-secret.ts';
+import { ObjectCopy } from './object-copy.ts';
+
+const toldKinds = /\/(taskqueues|workerpools|deployments|pods|configmaps)(\/|$)/;
+const termIsOver = new KubeError('TimedOut', 'no answer came before the term was over');
+
+/** What one operator knows of queues and pools in a world whose workers need no pods. The world tells it. */
+export class ToldObjects {
+  readonly copies = {
+    taskQueues: new ObjectCopy<TaskQueue>(queueGroups),
+    workerPools: new ObjectCopy<WorkerPool>(poolGroups),
+    deployments: new ObjectCopy(() => []),
+    pods: new ObjectCopy(() => []),
+    workflowTemplates: new ObjectCopy(() => []),
+    cronWorkflows: new ObjectCopy(() => []),
+  };
+
+  /** The operator hears of a TaskQueue; and, unless unmodified Celery serves it, of a WorkerPool. */
+  tellQueue(name: string, isCelery: boolean): void {
+    this.copies.taskQueues.put(objectOf(name, { connection: secretName.name }) as TaskQueue);
+    if (!isCelery) this.copies.workerPools.put(objectOf(`pool-${name}`, { queues: [name] }) as WorkerPool);
+  }
+
+  tellCanvasQueue({ workflowAfterMs, maxRunning }: SentSwarm): void {
+    const after = workflowAfterMs === undefined ? {} : { workflowAfter: `${workflowAfterMs / 1_000}s` };
+    const spec = { connection: secretName.name, canvases: { maxRunning, ...after } };
+    this.copies.taskQueues.put(objectOf(canvasQueue, spec) as TaskQueue);
+  }
+}
+
+/**
+ * A client for one term that leaves calls about queues, pools and what belongs to them unanswered. Their controllers then
+ * wait, which costs nothing. Worlds with a pool answer these calls, and cost three times as much.
+ */
+export function silentOnToldKinds(client: KubeClient, term: AbortSignal): KubeClient {
+  const silence = new Promise<never>((_, reject) => term.addEventListener('abort', () => reject(termIsOver)));
+  const silent: Pick<KubeClient, 'call' | 'watch'> = {
+    call: (request) => (toldKinds.test(request.path) ? silence : client.call(request)),
+    watch: (request) => client.watch(request),
+  };
+  return silent as KubeClient;
+}
+
+function objectOf(name: string, spec: object): object {
+  const versions = { resourceVersion: '1', generation: 1, creationTimestamp: '2026-01-01T00:00:00Z' };
+  return { metadata: { name, namespace: secretName.namespace, uid: `u-${name}`, ...versions }, spec };
+}
