@@ -99,7 +99,7 @@ export class PoolJudge {
   }
 
   /** Depths were read wholly. */
-  read(_by: Actor, reading: DepthReading): void {
+  read(by: Actor, reading: DepthReading): void {
     const { leases } = reading;
     const atMs = this.#nowMs;
     this.#reads = this.#reads.filter((each) => each.atMs > atMs - freshMs);
@@ -107,7 +107,9 @@ export class PoolJudge {
       const [waiting, held] = [reading.waiting.get(queue), reading.held.get(queue)];
       return [queue, { waiting, held, inFlight: inFlightOf(reading, queue) }] as const;
     });
-    if (queues.some(([, { inFlight = 1 }]) => inFlight > 0)) this.#workedAtMs = atMs;
+    // A late answer to an operator whose term is over shows a task that may have ended long ago, and nobody acts on it.
+    const isHeard = this.#world.operators.some(({ actor, isLeading }) => actor === by && isLeading);
+    if (isHeard && queues.some(([, { inFlight = 1 }]) => inFlight > 0)) this.#workedAtMs = atMs;
     if (queues.some(([, queue]) => allOf(queue) > 0) || (reading.unknown ?? []).length > 0) this.#ahead.sawDemand();
     this.#reads.push({
       atMs,
