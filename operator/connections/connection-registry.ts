@@ -4,7 +4,7 @@ import type { Share } from '../shares/share.ts';
 import { ConnectionKeeper, type KeeperOptions } from './connection-keeper.ts';
 import { connectionKeyOf, type ConnectionRef, type ConnectionState, type OpenConnection } from './connection-state.ts';
 
-/** A connection that nobody has asked for in this time, and that no TaskQueue names, is closed. */
+/** A connection that no TaskQueue names is closed if nobody has asked for it in this time. Jobs ask for all open ones. */
 const idleMs = 10 * 60_000;
 const sweepEveryMs = 60_000;
 

@@ -123,7 +123,9 @@ export function lacksOf(suites, machine) {
 export function stopIfLacking(lacks) {
   if (lacks.length === 0) return;
   console.log(['This machine lacks:', ...lacks.map((lack) => `  - ${lack}`)].join('\n'));
-  console.log("No test was run. To run only some suites, name them ('npm test -- unit scenarios'), or add --quick");
+  console.log(
+    "No test was run. To run only some suites, name them: 'npm test -- unit scenarios', 'npm test -- --changed --quick'",
+  );
   console.log(`0 passed, ${lacks.length} failed`);
   process.exit(1);
 }

@@ -11,6 +11,8 @@ export interface Sources {
 
 /** What a file uses without naming it. */
 const UNNAMED: Readonly<Record<string, readonly string[]>> = {
+  // It asks for its cluster through a socket.
+  'test/support/shared-clusters/borrow-cluster.ts': ['test/support/shared-clusters/lender.ts'],
   // They run the manual's commands in a copy of the repository.
   'test/integration/install/documented-installs.ts': ['README.md', 'docs', 'cli/README.md', 'python/README.md'],
   'test/integration/install/users-shell.ts': ['scripts', 'charts', 'crds', 'python', 'examples'],

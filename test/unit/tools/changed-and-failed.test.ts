@@ -59,6 +59,7 @@ describe('in this repository', () => {
     ['cli/kubectl/main.ts', 'integration/kubectl-plugin', 'integration/workflow'],
     ['dashboard/page/main.tsx', 'integration/dashboard-page/steering', 'integration/workflow'],
     ['docs/connections.md', 'integration/celery-client-settings', 'integration/workflow'],
+    ['test/support/shared-clusters/stored-objects.ts', 'integration/workflow', 'conformance/run-store'],
     ['tools/cluster/controlplane/main.go', 'servers/kube-real', 'conformance/run-store'],
   ])('%s reaches %s and not %s', (changed, reached, other) => {
     const { tests, unknown } = reach([changed]);
