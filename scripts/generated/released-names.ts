@@ -30,6 +30,7 @@ import { reasonTables } from './reference-page.ts';
 export function releasedNames(): ReadonlyMap<string, readonly string[]> {
   return new Map([
     ['Exports of the package', exportedNames()],
+    ['Exports of arpeggio_celery', pythonExports()],
     ['Commands and options of the command line', optionNames()],
     ['Commands and options of kubectl arpeggio', pluginNames()],
     ...resourceKinds.map((kind) => [`Fields of ${kind}`, fieldNames(schemaOf(kind))] as const),
@@ -73,6 +74,11 @@ function dataApiFields(): readonly string[] {
     WorkflowTask: workflowTaskSchema,
   };
   return Object.entries(schemas).flatMap(([kind, schema]) => fieldNames(toOpenApiSchema(schema), `${kind}: `));
+}
+
+function pythonExports(): readonly string[] {
+  const text = readFileSync(join(ROOT, 'python/arpeggio_celery/__init__.py'), 'utf8');
+  return /^__all__ = \[([^\]]*)\]/m.exec(text)?.[1]?.match(/\w+/g) ?? [];
 }
 
 function optionNames(): readonly string[] {
