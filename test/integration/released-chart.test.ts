@@ -4,8 +4,10 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.ts';
 import { runCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
+import { until } from '../../tools/cluster/kube-api.ts';
 import { releases } from '../released/releases.ts';
 import { kubectlOf, type Kubectl } from '../support/kubectl.ts';
+import { objectsAtRest, restoreObjects, type StoredObjects } from '../support/shared-clusters/stored-objects.ts';
 
 /** Who has installed a released chart upgrades it with the values that he has, and keeps the manifests that he wrote. */
 
@@ -26,13 +28,28 @@ function monitoringKind(kind: string): object {
   };
 }
 
+let cluster: ApiCluster;
+let kubectl: Kubectl;
+let withoutChart: StoredObjects;
+
+beforeAll(async () => {
+  cluster = await startApiCluster();
+  kubectl = kubectlOf(cluster);
+  for (const name of ['arpeggio-system', 'other']) await kubectl(['create', 'namespace', name]);
+  for (const kind of ['ServiceMonitor', 'PrometheusRule']) await kubectl(['create', '-f', '-'], monitoringKind(kind));
+  await kubectl(['wait', '--for=condition=Established', 'crd', '--all']);
+  withoutChart = await objectsAtRest(cluster.storeUrl);
+});
+afterAll(() => cluster.stop());
+
+async function isArpeggioServed(): Promise<boolean> {
+  return (await cluster.api.call('GET', '/apis/arpeggio.dev/v1alpha1')).status !== 404;
+}
+
 describe.each(releases)('the chart of $version', ({ commit }) => {
   const released = join(REPOSITORY, 'test', 'released', commit);
   const manifests = readFileSync(join(released, 'manifests.yaml'), 'utf8');
   const objects = manifests.split('\n---\n').length;
-
-  let cluster: ApiCluster;
-  let kubectl: Kubectl;
 
   async function helm(...args: string[]): Promise<void> {
     const more = ['--namespace', 'arpeggio-system', '--values', join(released, 'values.yaml')];
@@ -56,16 +73,12 @@ describe.each(releases)('the chart of $version', ({ commit }) => {
   }
 
   beforeAll(async () => {
-    cluster = await startApiCluster();
-    kubectl = kubectlOf(cluster);
-    for (const name of ['arpeggio-system', 'other']) await kubectl(['create', 'namespace', name]);
-    for (const kind of ['ServiceMonitor', 'PrometheusRule']) await kubectl(['create', '-f', '-'], monitoringKind(kind));
-    await kubectl(['wait', '--for=condition=Established', 'crd', '--all']);
+    await restoreObjects(cluster.storeUrl, withoutChart);
+    await until('the chart before is gone', 90_000, async () => !(await isArpeggioServed()));
     await helm('install', 'arpeggio', join(released, 'chart.tgz'));
     await kubectl(['wait', '--for=condition=Established', 'crd', '--all']);
     await kubectl(['apply', '-f', '-'], manifests);
   });
-  afterAll(() => cluster.stop());
 
   /** The password that all namespaces had; whoever has it still goes on with it. */
   async function redisPassword(): Promise<string> {

@@ -9,13 +9,13 @@ import {
   canvasIds,
   celeryConnections,
   openFeatureLab,
-  shownByDataApi,
   type CeleryConnection,
   type FeatureLab,
 } from '../released/feature-lab.ts';
 import { loadFeatures, type LoadedFeatures } from '../released/load-features.ts';
 import { runSql } from '../released/postgres-text.ts';
-import { releases } from '../released/releases.ts';
+import { releasesSince } from '../released/releases.ts';
+import { shownByDataApi } from '../released/shown-by-data-api.ts';
 import { readValues } from '../released/value-files.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { objectPath } from '../support/conditions.ts';
@@ -36,7 +36,7 @@ const patiently = { timeout: 120_000 };
 /** The recorder replaces the host name in a message, which changes its size. */
 const withAnySize = (letter: object): object => ({ ...letter, bytes: expect.any(Number) as unknown });
 
-describe.each(releases.filter(({ version }) => version !== '0.1.0'))('after $version', ({ commit }) => {
+describe.each(releasesSince(2))('after $version', ({ commit }) => {
   const rabbit = rabbitOfFile();
   let lab: FeatureLab;
   let loaded: LoadedFeatures;
@@ -89,11 +89,6 @@ describe.each(releases.filter(({ version }) => version !== '0.1.0'))('after $ver
     lab.cluster.api.expect('GET', `/apis/apps/v1/namespaces/${namespace}/deployments/${name}`) as Promise<V1Deployment>;
   const templateOf = async (name: string): Promise<V1PodTemplateSpec> => (await deploymentOf(name)).spec!.template;
 
-  async function change(kind: 'TaskQueue' | 'WorkerPool', name: string, spec: object): Promise<void> {
-    const path = objectPath(kind, namespace, name);
-    expect((await lab.cluster.api.call('PATCH', path, { spec }, 'application/merge-patch+json')).status).toBe(200);
-  }
-
   async function resultOf(workflow: string): Promise<unknown> {
     const status = await lab.untilStatus(workflow, ({ finishedAt }) => finishedAt !== undefined, 120_000);
     expect(status).toMatchObject({ state: 'Succeeded', failed: 0 });
@@ -123,8 +118,8 @@ describe.each(releases.filter(({ version }) => version !== '0.1.0'))('after $ver
       await lab.space.run('passing', { chain: [1, 2, 3].map((each) => ({ task: 'add', args: [each] })) });
       expect([...lab.calls('narrow-1'), ...lab.calls('narrow-2')]).toHaveLength(1);
       expect([...lab.calls('paused'), ...lab.calls('rated-2')]).toEqual([]);
-      await change('TaskQueue', 'paused', { paused: false });
-      await change('TaskQueue', 'rated', { rateLimit: null });
+      await lab.change('TaskQueue', 'paused', { paused: false });
+      await lab.change('TaskQueue', 'rated', { rateLimit: null });
       const names = ['narrow-1', 'narrow-2', 'paused', 'rated-2'];
       for (const name of names) lab.open(name);
       expect(await Promise.all(names.map(resultOf))).toEqual(names);
@@ -174,9 +169,9 @@ describe.each(releases.filter(({ version }) => version !== '0.1.0'))('after $ver
 
     test('runs the released launcher, and keeps it', async () => {
       const { template, pod } = pools.get(name)!;
-      expect(pod.spec.containers[0].command).toEqual(['python', '-c', loaded.launcher]);
+      expect(pod.spec.containers[0].command).toEqual(['python', '-c', ...loaded.launcher]);
       // The second pod shows that the operator has applied the Deployment.
-      await change('WorkerPool', name, { replicas: 2 });
+      await lab.change('WorkerPool', name, { replicas: 2 });
       await expect.poll(async () => (await deploymentOf(name)).spec?.replicas, patiently).toBe(2);
       expect(await templateOf(name)).toEqual(template);
     });
@@ -207,7 +202,7 @@ describe.each(releases.filter(({ version }) => version !== '0.1.0'))('after $ver
     });
 
     test('keeps a limit that this operator sets', async () => {
-      await change('TaskQueue', `${name}-limited`, { maxInFlight: 2 });
+      await lab.change('TaskQueue', `${name}-limited`, { maxInFlight: 2 });
       await lab.client(name, `for i in range(3): app.send_task('wait', [f'limited-{i}'], queue='${name}-limited')`);
       await expect.poll(() => timesBegun('limited'), patiently).toBeGreaterThan(1);
       // The worker has free slots, and looks at both its queues for each of these tasks.
@@ -240,7 +235,7 @@ describe.each(releases.filter(({ version }) => version !== '0.1.0'))('after $ver
       const celery = { runtime: 'Celery', image: 'registry.example/shop:1', celery: { app: 'pods' } };
       await lab.space.create('WorkerPool', `${name}-today`, { queues: [queue], ...celery, replicas: 1 });
       const { command, startupProbe } = (await podOf(lab.cluster.api, `${name}-today`)).spec.containers[0];
-      expect(command).not.toContain(loaded.launcher);
+      expect(command).not.toContain(loaded.launcher[0]);
       const container = async (): Promise<unknown> => (await templateOf(name)).spec?.containers[0];
       await expect.poll(container, patiently).toMatchObject({ command, startupProbe });
     });

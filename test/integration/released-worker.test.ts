@@ -1,19 +1,19 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
+import { unpackProgram, type UnpackedProgram } from '../released/program-archive.ts';
 import { releases } from '../released/releases.ts';
-import { unpackWorker, type UnpackedWorker } from '../released/worker-archive.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { openWorkflowLab, type WorkflowLab } from '../support/workflow-lab.ts';
 
 /** Images that users built on a released worker go on serving this operator. */
 
 describe.each(releases)('the worker of $version', ({ commit }) => {
-  let released: UnpackedWorker;
+  let released: UnpackedProgram;
   let lab: WorkflowLab;
   let operator: RunningOperator;
 
   beforeAll(async () => {
-    released = unpackWorker(commit);
+    released = unpackProgram(commit, 'worker');
     lab = await openWorkflowLab('released-worker', released.main);
     operator = await startTestOperator(lab.chart);
   });

@@ -32,34 +32,42 @@ export function noteApplied(): ReadonlyMap<string, CeleryDeployment> {
   return applied;
 }
 
-/** The launcher is the last word of the command. */
-export function launcherOf({ spec }: CeleryDeployment): string {
-  return spec.template.spec.containers[0].command?.at(-1) ?? '';
+/** What parts the words of a launcher in its file. */
+export const betweenWords = '\n\f\n';
+
+/** The launcher is all that follows `python -c`. */
+export function launcherOf({ spec }: CeleryDeployment): readonly string[] {
+  return spec.template.spec.containers[0].command?.slice(2) ?? [];
 }
 
-export function withLauncher(deployment: CeleryDeployment, launcher: string): CeleryDeployment {
+export function withLauncher(deployment: CeleryDeployment, launcher: readonly string[]): CeleryDeployment {
   const changed = structuredClone(deployment);
-  changed.spec.template.spec.containers[0].command?.splice(-1, 1, launcher);
+  changed.spec.template.spec.containers[0].command?.splice(2, Infinity, ...launcher);
   return changed;
 }
 
+interface PodInputs {
+  readonly secret: { readonly uid: string; readonly resourceVersion: string };
+  readonly launcher: readonly string[];
+}
+
 /**
- * The Deployment that the released operator would have applied for this connection Secret. Pods name the Secret's
- * resourceVersion, which no API server lets a test choose, and the Deployment has a digest of its pods.
+ * The Deployment that the released operator would have applied for this connection Secret and launcher. Pods name the
+ * Secret's resourceVersion, which no API server lets a test choose, and the Deployment has a digest of its pods.
  */
-export function forSecret(
+export function forPod(
   recorded: CeleryDeployment,
-  { uid, resourceVersion }: { readonly uid: string; readonly resourceVersion: string },
+  { secret: { uid, resourceVersion }, launcher }: PodInputs,
 ): CeleryDeployment {
   if (recorded.metadata.annotations[podsAnnotation] !== digestsOf(recorded))
     throw new Error(`the release made the annotation ${podsAnnotation} of ${recorded.metadata.name} in another way`);
-  const changed = structuredClone(recorded);
+  const changed = withLauncher(recorded, launcher);
   Object.assign(changed.spec.template.metadata.annotations, { [versionAnnotation]: `${uid}/${resourceVersion}` });
   Object.assign(changed.metadata.annotations, { [podsAnnotation]: digestsOf(changed) });
   return changed;
 }
 
 function digestsOf(deployment: CeleryDeployment): string {
-  const texts = [canonicalJson(withLauncher(deployment, '').spec.template), launcherOf(deployment)];
+  const texts = [canonicalJson(withLauncher(deployment, ['']).spec.template), launcherOf(deployment).join('')];
   return texts.map((text) => createHash('sha256').update(text).digest('hex').slice(0, 16)).join('.');
 }

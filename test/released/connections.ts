@@ -1,7 +1,12 @@
+import type { ResourceKind } from '#core/resources/api-group.ts';
 import type { KubeApi } from '../../tools/cluster/kube-api.ts';
 
 /** The namespace of every recording. */
 export const namespace = 'released';
+
+export function pathOf(kind: ResourceKind, name: string): string {
+  return `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`;
+}
 
 /** The keys of a connection Secret. */
 export type ConnectionKeys = Readonly<Record<string, string>>;

@@ -2,7 +2,8 @@ import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { callRedis } from '../support/redis-call.ts';
 import { podOf, startContainer } from './celery-container.ts';
-import { canvasIds, type CeleryConnection, type ConnectionName, type FeatureLab } from './feature-lab.ts';
+import type { ConnectionLab, ConnectionName } from './connection-lab.ts';
+import { canvasIds, type CeleryConnection, type FeatureLab } from './feature-lab.ts';
 import { runSql } from './postgres-text.ts';
 import { shortLifeSeconds } from './redis-text.ts';
 
@@ -12,7 +13,11 @@ const gate = (name: string, queue: string) => ({ task: 'gate', args: [name], que
 const isQueued = ({ steps = [] }: WorkflowStatus): boolean => steps[0]?.state === 'Queued';
 
 /** Creates TaskQueues, and a TypeScript pool without pods for them. */
-async function createQueues(lab: FeatureLab, connection: ConnectionName, specs: Record<string, object>): Promise<void> {
+export async function createQueues(
+  lab: ConnectionLab,
+  connection: ConnectionName,
+  specs: Record<string, object>,
+): Promise<void> {
   for (const [name, spec] of Object.entries(specs)) await lab.space.create('TaskQueue', name, { connection, ...spec });
   const queues = Object.keys(specs);
   await lab.space.create('WorkerPool', queues[0] ?? '', { queues, image: 'none', replicas: 0 });

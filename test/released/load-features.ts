@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { forSecret, withLauncher, type CeleryDeployment } from './celery-deployments.ts';
-import { celeryConnections, virtualHost, type FeatureLab } from './feature-lab.ts';
+import { betweenWords, forPod, withLauncher, type CeleryDeployment } from './celery-deployments.ts';
+import { forVirtualHost } from './connection-lab.ts';
+import { celeryConnections, type FeatureLab } from './feature-lab.ts';
 import { loadState } from './load-state.ts';
 import { runSql } from './postgres-text.ts';
 import { writeRabbit, type RabbitContents } from './rabbit-text.ts';
@@ -9,7 +10,8 @@ import { readRecording } from './recording.ts';
 import { writeValues, type ValueFiles } from './value-files.ts';
 
 export interface LoadedFeatures {
-  readonly launcher: string;
+  /** The words after `python -c`. */
+  readonly launcher: readonly string[];
   /** What the released data API showed. */
   readonly shown: Readonly<Record<'deadletters' | 'pastworkflows', readonly object[]>>;
 }
@@ -17,15 +19,18 @@ export interface LoadedFeatures {
 /** Writes the folder `features` of a release into the servers of the lab. */
 export async function loadFeatures(lab: FeatureLab, commit: string): Promise<LoadedFeatures> {
   const { commands, objects, read } = readRecording(`${commit}/features`);
-  const launcher = readFileSync(join(import.meta.dirname, commit, 'features', 'launcher.txt'), 'utf8');
-  const books = `arp:amqp:${new URL(lab.rabbit.url).pathname.slice(1)}:`;
+  const text = readFileSync(join(import.meta.dirname, commit, 'features', 'launcher.txt'), 'utf8');
+  const recorded = text.split(betweenWords);
+  // Without the comment, an operator whose own launcher has not changed since would have nothing to keep or to replace.
+  const launcher = recorded.with(0, `${recorded[0]}\n# released\n`);
   const state = {
-    commands: commands.map((words) => words.map((word) => word.replaceAll(`arp:amqp:${virtualHost}:`, books))),
+    commands: forVirtualHost(lab, commands),
     objects: objects.map((object) => {
       const { kind, metadata } = object;
       const isCelery = kind === 'Deployment' && celeryConnections.some((name) => name === metadata.name);
       const secret = isCelery ? lab.secrets.get(metadata.name) : undefined;
-      return secret === undefined ? object : forSecret(withLauncher(object as CeleryDeployment, launcher), secret);
+      if (secret === undefined) return object;
+      return forPod(withLauncher(object as CeleryDeployment, recorded), { secret, launcher });
     }),
   };
   await loadState(state, { redisUrl: lab.redis.url, cluster: lab.cluster });

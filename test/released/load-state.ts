@@ -21,11 +21,12 @@ export async function loadState(
 async function storeObject({ storeUrl, api }: ApiCluster, object: StoredObject): Promise<void> {
   const { apiVersion, kind, metadata } = object;
   const { name, namespace = '' } = metadata;
-  if (kind === 'Deployment') {
-    const path = `/apis/${apiVersion}/namespaces/${namespace}/deployments/${name}?fieldManager=arpeggio&force=true`;
+  if (kind !== 'Namespace' && !apiVersion.startsWith('arpeggio.dev/')) {
+    const inNamespace = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}/namespaces/${namespace}`;
+    const path = `${inNamespace}/${kind.toLowerCase()}s/${name}?fieldManager=arpeggio&force=true`;
     const { uid: _uid, ...named } = metadata;
     const answer = await api.call('PATCH', path, { ...object, metadata: named }, 'application/apply-patch+yaml');
-    if (answer.status >= 400) throw new Error(`Deployment ${name} is refused: ${JSON.stringify(answer.body)}`);
+    if (answer.status >= 400) throw new Error(`${kind} ${name} is refused: ${JSON.stringify(answer.body)}`);
     return;
   }
   const place =

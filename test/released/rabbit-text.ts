@@ -1,7 +1,22 @@
 import { connect, type Channel, type GetMessage, type Options } from 'amqplib';
+import { startRabbit } from '../support/rabbitmq-process.ts';
 import type { RabbitOfFile } from '../support/rabbitmq.ts';
 
 export type VirtualHost = Pick<RabbitOfFile, 'url' | 'manage'>;
+
+/** The virtual host of every recording. The keys of its books in Redis contain the name. */
+export const virtualHost = 'released';
+
+/** Starts a RabbitMQ for a recording. */
+export async function startVirtualHost(): Promise<VirtualHost & { stop(): Promise<void> }> {
+  const server = await startRabbit();
+  await server.manage('PUT', `/vhosts/${virtualHost}`);
+  return {
+    url: `amqp://guest:guest@127.0.0.1:${server.port}/${virtualHost}`,
+    manage: (method, path, body) => server.manage(method, path.replace('VHOST', virtualHost), body),
+    stop: () => server.stop(),
+  };
+}
 
 interface Message {
   readonly exchange: string;

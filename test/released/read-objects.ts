@@ -6,10 +6,12 @@ const kinds = [
   ['arpeggio.dev/v1alpha1', 'taskqueues'],
   ['arpeggio.dev/v1alpha1', 'workerpools'],
   ['apps/v1', 'deployments'],
+  ['arpeggio.dev/v1alpha1', 'workflowtemplates'],
+  ['arpeggio.dev/v1alpha1', 'cronworkflows'],
   ['arpeggio.dev/v1alpha1', 'workflows'],
 ] as const;
 
-/** The namespace and all objects that the operator manages there, without the fields that an API server sets anew. */
+/** The namespace and all objects that the operator manages there. */
 export async function readObjects(api: KubeApi): Promise<readonly StoredObject[]> {
   const lists = kinds.map(async ([apiVersion, plural]) => {
     const list = await api.expect('GET', `/apis/${apiVersion}/namespaces/${namespace}/${plural}`);
@@ -17,8 +19,12 @@ export async function readObjects(api: KubeApi): Promise<readonly StoredObject[]
     return items.map((item) => ({ apiVersion, kind: kind.replace(/List$/, ''), ...item }));
   });
   const objects = [await api.expect('GET', `/api/v1/namespaces/${namespace}`), ...(await Promise.all(lists)).flat()];
-  return (objects as { readonly metadata: Readonly<Record<string, unknown>> }[]).map((object) => {
-    const { managedFields: _managed, resourceVersion: _version, ...metadata } = object.metadata;
-    return { ...object, metadata } as unknown as StoredObject;
-  });
+  return objects.map(asStored);
+}
+
+/** An object without the fields that an API server sets anew. */
+export function asStored(object: unknown): StoredObject {
+  const whole = object as { readonly metadata: Readonly<Record<string, unknown>> };
+  const { managedFields: _managed, resourceVersion: _version, ...metadata } = whole.metadata;
+  return { ...whole, metadata } as unknown as StoredObject;
 }

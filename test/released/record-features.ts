@@ -1,40 +1,28 @@
-import { startRabbit } from '../support/rabbitmq-process.ts';
-import { launcherOf, noteApplied, withLauncher, type CeleryDeployment } from './celery-deployments.ts';
+import { betweenWords, launcherOf, noteApplied, withLauncher, type CeleryDeployment } from './celery-deployments.ts';
+import { databases } from './connection-lab.ts';
 import { namespace } from './connections.ts';
-import {
-  canvasIds,
-  celeryConnections,
-  databases,
-  openFeatureLab,
-  shownByDataApi,
-  virtualHost,
-  type FeatureLab,
-} from './feature-lab.ts';
+import { canvasIds, celeryConnections, openFeatureLab, type FeatureLab } from './feature-lab.ts';
 import * as stages from './feature-stages.ts';
 import { readPostgres, runSql } from './postgres-text.ts';
-import { readRabbit, type VirtualHost } from './rabbit-text.ts';
+import { readRabbit, startVirtualHost } from './rabbit-text.ts';
 import { readObjects } from './read-objects.ts';
-import { writeRecording } from './recording.ts';
+import { jsonFile, writeRecording } from './recording.ts';
 import { readRedis } from './redis-text.ts';
 import { partsOf, type ReleasedParts } from './released-parts.ts';
+import { shownByDataApi } from './shown-by-data-api.ts';
 import { readValues } from './value-files.ts';
 
 /** Records what the programs in `checkout` store for the features that 0.1.0 did not have. */
 export async function recordFeatures(folder: string, checkout: string): Promise<void> {
   const parts = await partsOf(checkout);
-  const server = await startRabbit();
-  const rabbit: VirtualHost = {
-    url: `amqp://guest:guest@127.0.0.1:${server.port}/${virtualHost}`,
-    manage: (method, path, body) => server.manage(method, path.replace('VHOST', virtualHost), body),
-  };
-  await rabbit.manage('PUT', '/vhosts/VHOST');
+  const rabbit = await startVirtualHost();
   const lab = await openFeatureLab(await parts.openWorkflowLab(namespace), rabbit);
   try {
     const applied = noteApplied();
     await reachStages(lab, parts);
     await write(lab, { parts, applied, folder, checkout });
   } finally {
-    await Promise.all([lab.stop(), server.stop()]);
+    await Promise.all([lab.stop(), rabbit.stop()]);
   }
 }
 
@@ -62,29 +50,28 @@ interface Writing {
 }
 
 async function write(lab: FeatureLab, { parts, applied, ...place }: Writing): Promise<void> {
-  const dataApi = await parts.startTestDataApi(lab.cluster, '127.7.3.1');
+  const dataApi = await parts.startTestDataApi(lab.cluster, '127.7.3.3');
   const shown = {
     deadletters: await shownByDataApi(lab, 'deadletters'),
     pastworkflows: await shownByDataApi(lab, 'pastworkflows'),
   };
   await dataApi.stop();
   // All Celery pools have the same launcher, so it is written once.
-  const [launcher = ''] = [...applied.values()].map(launcherOf);
+  const [launcher = []] = [...applied.values()].map(launcherOf);
   const objects = (await readObjects(lab.cluster.api)).map((object) => {
     const celery = object.kind === 'Deployment' ? applied.get(object.metadata.name) : undefined;
-    return celery === undefined ? object : withLauncher(celery, 'launcher.txt');
+    return celery === undefined ? object : withLauncher(celery, ['launcher.txt']);
   });
-  const json = (value: object): string => `${JSON.stringify(value, undefined, 1)}\n`;
   const commands = await readRedis(lab.redis.url, Object.values(databases));
   writeRecording(
     place,
     { commands, objects },
     {
-      'launcher.txt': launcher,
-      'rabbitmq.json': json(await readRabbit(lab.rabbit)),
+      'launcher.txt': launcher.join(betweenWords),
+      'rabbitmq.json': jsonFile(await readRabbit(lab.rabbit)),
       'postgres.sql': await readPostgres(lab.postgresUrl),
-      'values.json': json(await readValues(lab)),
-      'shown.json': json(shown),
+      'values.json': jsonFile(await readValues(lab)),
+      'shown.json': jsonFile(shown),
     },
   );
 }

@@ -2,11 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkOut } from './checkout.ts';
+import { packPrograms } from './pack-programs.ts';
 import { recordFeatures } from './record-features.ts';
+import { recordFormat3 } from './record-format-3.ts';
 import { writeRecording } from './recording.ts';
 import { openReleasedLab, type ReleasedLab } from './released-lab.ts';
 import { readRedis } from './redis-text.ts';
-import { packWorker } from './worker-archive.ts';
 import { stagesWithoutWorker, stagesWithWorker, type Stage } from './stages.ts';
 
 /**
@@ -54,7 +55,7 @@ if (existsSync(join(import.meta.dirname, commit, 'objects.yaml')))
   throw new Error(`${commit} is recorded already, and a recording is never made again`);
 const checkout = checkOut(commit);
 try {
-  await packWorker(checkout.folder, commit);
+  await packPrograms(checkout.folder, commit);
   const lab = await openReleasedLab(checkout.folder);
   try {
     packChart(checkout.folder, lab.helm, commit);
@@ -63,6 +64,7 @@ try {
     await lab.stop();
   }
   await recordFeatures(`${commit}/features`, checkout.folder);
+  await recordFormat3(commit, checkout.folder);
 } finally {
   checkout.remove();
 }

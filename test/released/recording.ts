@@ -1,9 +1,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { hostname } from 'node:os';
+import { homedir, hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { dump, loadAll } from 'js-yaml';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { laterCheckpoint } from './later-checkpoint.ts';
+import { laterPeriod } from './later-periods.ts';
 import { laterTimes } from './later-times.ts';
 import type { RedisCommand } from './redis-text.ts';
 
@@ -29,15 +30,17 @@ export interface Recording extends ReleasedState {
   readonly read: (name: string) => string;
 }
 
-/** `folder` is below test/released. */
-export function readRecording(folder: string): Recording {
+/** `folder` is below test/released. Times move by a multiple of `stepSeconds`, so the time away may be that much longer. */
+export function readRecording(folder: string, stepSeconds = 1): Recording {
   const readFile = (name: string): string => readFileSync(join(import.meta.dirname, folder, name), 'utf8');
   const recordedAtMs = Date.parse(/^# As they stood at (\S+)/.exec(readFile('objects.yaml'))?.[1] ?? '');
-  const laterSeconds = Math.round((Date.now() - awayMs - recordedAtMs) / 1_000);
+  const laterSeconds = Math.floor((Date.now() - awayMs - recordedAtMs) / 1_000 / stepSeconds) * stepSeconds;
   const later = laterTimes(recordedAtMs, laterSeconds);
   const read = (name: string): string => later(readFile(name));
   const lines = readFile('redis.jsonl').trimEnd().split('\n');
-  const commands = lines.map((line) => (JSON.parse(line) as RedisCommand).map(later));
+  const commands = lines.map((line) =>
+    (JSON.parse(line) as RedisCommand).map((word) => laterPeriod(later(word), laterSeconds)),
+  );
   const objects = (loadAll(read('objects.yaml')) as (StoredObject | null)[]).filter((object) => object !== null);
   return { commands, objects: objects.map((object) => withLaterCheckpoint(object, laterSeconds * 1_000)), read };
 }
@@ -47,6 +50,10 @@ function withLaterCheckpoint(object: StoredObject, laterMs: number): StoredObjec
   if (status?.checkpoint === undefined) return object;
   const checkpoint = laterCheckpoint(status.checkpoint, metadata.uid ?? '', laterMs);
   return { ...object, status: { ...status, checkpoint } };
+}
+
+export function jsonFile(value: object): string {
+  return `${JSON.stringify(value, undefined, 1)}\n`;
 }
 
 /** Writes the state and further `files`. `checkout` is the folder in which the released programs ran. */
@@ -65,6 +72,10 @@ export function writeRecording(
   const anywhere = (text: string): string =>
     text.replaceAll(checkout, '/app').replaceAll(REPOSITORY, '/app').replaceAll(`@${hostname()}`, '@client');
   mkdirSync(join(import.meta.dirname, folder), { recursive: true });
-  for (const [name, text] of Object.entries(all))
-    writeFileSync(join(import.meta.dirname, folder, name), anywhere(text));
+  for (const [name, recorded] of Object.entries(all)) {
+    const text = anywhere(recorded);
+    const left = [homedir(), tmpdir()].find((path) => text.includes(`${path}/`));
+    if (left !== undefined) throw new Error(`${folder}/${name} would name a file in ${left}`);
+    writeFileSync(join(import.meta.dirname, folder, name), text);
+  }
 }

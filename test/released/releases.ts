@@ -3,10 +3,17 @@ export interface Release {
   readonly commit: string;
   /** The number by which the changelog and the docs know it. */
   readonly version: string;
+  /** What it stores. Each format has all that the one before it has, and one more recording. */
+  readonly format: number;
 }
 
-/** Oldest first. The programs and the chart of both report 0.1.0. */
+/** Oldest first. The programs and the chart of the first two report 0.1.0. */
 export const releases: readonly Release[] = [
-  { commit: '419f1d6', version: '0.1.0' },
-  { commit: '2b407d43', version: '0.2.0' },
+  { commit: '419f1d6', version: '0.1.0', format: 1 },
+  { commit: '2b407d43', version: '0.2.0', format: 2 },
+  { commit: '776d909e', version: '0.3.0', format: 3 },
 ];
+
+export function releasesSince(format: number): readonly Release[] {
+  return releases.filter((release) => release.format >= format);
+}

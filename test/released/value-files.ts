@@ -4,7 +4,7 @@ import { AwsClient } from 'aws4fetch';
 import type { ObjectStore } from '../support/object-store.ts';
 
 /** Texts by their path. */
-type Files = Readonly<Record<string, string>>;
+export type Files = Readonly<Record<string, string>>;
 
 /** The large values in both places. They are read and written without Arpeggio's own stores, which may change. */
 export interface ValueFiles {
@@ -28,17 +28,22 @@ async function askStore(store: ObjectStore, path: string, request: RequestInit =
 export async function readValues({ objects, volume }: Places): Promise<ValueFiles> {
   const keys = [...(await askStore(objects, '?list-type=2')).matchAll(/<Key>(.*?)<\/Key>/g)].map(([, key = '']) => key);
   const stored = await Promise.all(keys.map(async (key) => [key, await askStore(objects, key)] as const));
+  return { bucket: Object.fromEntries(stored), volume: readVolume(volume) };
+}
+
+export function readVolume(volume: string): Files {
   const files = readdirSync(volume, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const paths = files.map(({ parentPath, name }) => join(parentPath, name));
-  return {
-    bucket: Object.fromEntries(stored),
-    volume: Object.fromEntries(paths.map((path) => [relative(volume, path), readFileSync(path, 'utf8')])),
-  };
+  return Object.fromEntries(paths.map((path) => [relative(volume, path), readFileSync(path, 'utf8')]));
 }
 
 export async function writeValues({ objects, volume }: Places, files: ValueFiles): Promise<void> {
   for (const [key, body] of Object.entries(files.bucket)) await askStore(objects, key, { method: 'PUT', body });
-  for (const [path, text] of Object.entries(files.volume)) {
+  writeVolume(volume, files.volume);
+}
+
+export function writeVolume(volume: string, files: Files): void {
+  for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(volume, path)), { recursive: true });
     writeFileSync(join(volume, path), text);
   }

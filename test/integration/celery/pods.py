@@ -43,6 +43,12 @@ def wait_early(name):
     return wait(name)
 
 
+@app.task(name="hand over", bind=True)
+def hand_over(self, name, queue):
+    """Replaces itself by a task of the TypeScript workers."""
+    return self.replace(app.signature("gate", [name], queue=queue))
+
+
 @app.task(name="nap")
 def nap(name, seconds):
     notes.rpush("begun", name)

@@ -1,0 +1,88 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { parseShares } from '#core/shares/shares-text.ts';
+import { ownedBy } from '#core/shares/shares.ts';
+import type { LeaseObject } from '#io/kube/lease-object.ts';
+import { sharesAnnotation } from '#io/kube/shared-lease.ts';
+import type { RunningOperator } from '#operator/operator.ts';
+import { leasePath } from '../released/format-3-lab.ts';
+import { unpackProgram, type UnpackedProgram } from '../released/program-archive.ts';
+import { releasesSince } from '../released/releases.ts';
+import { startBoundProcess, type BoundProcess } from '../support/bound-process.ts';
+import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
+import { outsideEnvironment, startTestOperator } from '../support/operator.ts';
+import type { WorkerProcess } from '../support/worker-process.ts';
+import { openWorkflowLab, type WorkflowLab } from '../support/workflow-lab.ts';
+
+/** During a rolling upgrade, a released operator and this one hold the Lease together. One chain in each namespace goes through it. */
+
+const patiently = { timeout: 90_000, interval: 250 };
+const names = ['a', 'b'];
+
+describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
+  let program: UnpackedProgram;
+  let lab: WorkflowLab;
+  let spaces: readonly TestNamespace[];
+  let worker: WorkerProcess;
+  let released: BoundProcess;
+  let today: RunningOperator | undefined;
+
+  beforeAll(async () => {
+    program = unpackProgram(commit, 'operator');
+    lab = await openWorkflowLab('a');
+    const url = lab.redis.url.replace(/\/0$/, '/1');
+    const other = await openTestNamespace(lab.cluster.api, 'b', url);
+    await other.create('TaskQueue', 'default', {});
+    await other.create('WorkerPool', 'default', { queues: ['default'], image: 'none', replicas: 0 });
+    spaces = [lab.space, other];
+    worker = await lab.startWorker({ url, env: { ARPEGGIO_RESULTS_URL: url } });
+    const env = {
+      ...outsideEnvironment(lab.chart),
+      KUBECONFIG: lab.chart.kubeconfigPath,
+      ARPEGGIO_POD_NAME: 'released',
+    };
+    released = startBoundProcess([process.execPath, program.main], { cwd: program.folder, env });
+  });
+  afterAll(async () => {
+    await Promise.all([released.stop(0), today?.stop(), worker.stop('SIGKILL')]);
+    await lab.stop();
+    program.remove();
+  });
+
+  /** How many namespaces each pod has. Empty while any moves. */
+  async function shareSizes(): Promise<Record<string, number>> {
+    const { metadata } = (await lab.cluster.api.expect('GET', leasePath)) as LeaseObject;
+    const shares = parseShares(metadata.annotations?.[sharesAnnotation] ?? '');
+    const operators = shares.moves.size > 0 ? [] : shares.operators;
+    return Object.fromEntries(operators.map((each) => [each.split('_')[0]!, ownedBy(shares, each).length]));
+  }
+
+  async function untilStep(step: number): Promise<void> {
+    for (const name of names) await lab.untilCalled(`${name}${step}`);
+  }
+
+  test('gives this one a namespace, and the runs of both go on', async () => {
+    for (const space of spaces) {
+      const chain = [1, 2, 3].map((step) => ({ task: 'gate', args: [`${space.name}${step}`] }));
+      await space.create('Workflow', 'chain', { chain });
+    }
+    await untilStep(1);
+    expect(await shareSizes()).toEqual({ released: 2 });
+    today = await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'today' } });
+    await expect.poll(shareSizes, patiently).toEqual({ released: 1, today: 1 });
+    for (const name of names) lab.open(`${name}1`);
+    await untilStep(2);
+    expect(await shareSizes()).toEqual({ released: 1, today: 1 });
+  });
+
+  test('leaves the rest to this one when it stops, and no task runs twice', async () => {
+    await released.stop(90_000);
+    expect(released.child.exitCode).toBe(0);
+    expect(released.output()).not.toContain('"level":"error"');
+    await expect.poll(shareSizes, patiently).toEqual({ today: 2 });
+    const gates = names.flatMap((name) => [1, 2, 3].map((step) => `${name}${step}`));
+    for (const gate of gates) lab.open(gate);
+    for (const space of spaces)
+      await expect.poll(() => space.workflowStatus('chain'), patiently).toMatchObject({ state: 'Succeeded' });
+    expect(gates.map((gate) => lab.calls(gate).length)).toEqual(gates.map(() => 1));
+  });
+});

@@ -1,0 +1,103 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { ResourceKind } from '#core/resources/api-group.ts';
+import { REPOSITORY } from '../../tools/cluster/folders.ts';
+import { runPython } from '../support/celery.ts';
+import type { WorkerProcess } from '../support/worker-process.ts';
+import type { WorkflowLab } from '../support/workflow-lab.ts';
+import { createConnection, namespace, pathOf, type ConnectionKeys } from './connections.ts';
+import { virtualHost, type VirtualHost } from './rabbit-text.ts';
+import type { RedisCommand } from './redis-text.ts';
+
+/** Each connection has one database of the Redis. */
+export const databases = { arpeggio: 0, bucket: 1, volume: 2, redis: 3, rabbit: 4 } as const;
+
+export type ConnectionName = keyof typeof databases;
+
+/** A lab with connections of every kind. The recorder and the test use the same. */
+export interface ConnectionLab extends WorkflowLab {
+  readonly rabbit: VirtualHost;
+  readonly volume: string;
+  readonly connections: Readonly<Record<ConnectionName, ConnectionKeys & { broker: string; results: string }>>;
+  /** The metadata of the Secrets, by name. */
+  readonly secrets: ReadonlyMap<string, Awaited<ReturnType<typeof createConnection>>>;
+  /** Starts a TypeScript worker. `stop` ends it. */
+  serve(connection: ConnectionName, queues: string, podUid: string, podName?: string): Promise<WorkerProcess>;
+  /** Runs Python in a Celery client, and returns what it prints. */
+  client(connection: ConnectionName, source: string): Promise<string>;
+  change(kind: ResourceKind, name: string, spec: object): Promise<void>;
+}
+
+/** Takes over `lab`. `bucketKeys` lead to an object store. */
+export async function openConnectionLab(
+  lab: WorkflowLab,
+  rabbit: VirtualHost,
+  bucketKeys: ConnectionKeys = {},
+): Promise<ConnectionLab> {
+  const volume = mkdtempSync(join(tmpdir(), 'arpeggio-volume-'));
+  const connections = connectionsOn(lab.redis.url, rabbit.url, bucketKeys);
+  const secrets = new Map<string, Awaited<ReturnType<typeof createConnection>>>();
+  for (const [name, keys] of Object.entries(connections))
+    if (name !== 'arpeggio') secrets.set(name, await createConnection(lab.cluster.api, name, keys));
+  const workers: WorkerProcess[] = [];
+  return {
+    ...{ ...lab, rabbit, volume, connections, secrets },
+    serve: async (connection, queues, podUid, podName = podUid) => {
+      const keys = connections[connection];
+      const pod = { ARPEGGIO_POD_NAME: podName, ARPEGGIO_POD_NAMESPACE: namespace };
+      const env = { ...variablesOf(keys), ARPEGGIO_VALUES_PATH: volume, ...pod };
+      const worker = await lab.startWorker({ url: keys.broker, queues, podUid, env });
+      workers.push(worker);
+      return worker;
+    },
+    client: (connection, source) => {
+      const { broker: amqpUrl, results: redisUrl } = connections[connection];
+      return runPython({ app: join(REPOSITORY, 'test/integration/celery/flows.py'), redisUrl, amqpUrl }, source);
+    },
+    change: async (kind, name, spec) => {
+      const answer = await lab.cluster.api.call('PATCH', pathOf(kind, name), { spec }, 'application/merge-patch+json');
+      if (answer.status !== 200) throw new Error(`${kind} ${name} is not changed: ${JSON.stringify(answer.body)}`);
+    },
+    stop: async () => {
+      await Promise.all(workers.map((worker) => worker.stop('SIGKILL')));
+      await lab.stop();
+      rmSync(volume, { recursive: true, force: true });
+    },
+  };
+}
+
+function connectionsOn(redisUrl: string, rabbitUrl: string, bucketKeys: ConnectionKeys): ConnectionLab['connections'] {
+  const onRedis = (name: ConnectionName) => {
+    const url = redisUrl.replace(/\/0$/, `/${databases[name]}`);
+    return { broker: url, results: url };
+  };
+  return {
+    arpeggio: onRedis('arpeggio'),
+    bucket: { ...onRedis('bucket'), ...bucketKeys },
+    volume: { ...onRedis('volume'), values: 'volume://large/team' },
+    redis: onRedis('redis'),
+    rabbit: { ...onRedis('rabbit'), broker: rabbitUrl },
+  };
+}
+
+function variablesOf(keys: ConnectionKeys): Record<string, string> {
+  const names = {
+    results: 'ARPEGGIO_RESULTS_URL',
+    values: 'ARPEGGIO_VALUES_URL',
+    valuesAccessKey: 'ARPEGGIO_VALUES_ACCESS_KEY',
+    valuesSecretKey: 'ARPEGGIO_VALUES_SECRET_KEY',
+  };
+  const given = Object.entries(names).filter(([key]) => key in keys);
+  return Object.fromEntries(given.map(([key, variable]) => [variable, keys[key] ?? '']));
+}
+
+/** The start of the keys that belong to the lab's RabbitMQ. */
+export function booksOf({ rabbit }: ConnectionLab): string {
+  return `arp:amqp:${new URL(rabbit.url).pathname.slice(1)}:`;
+}
+
+/** Recorded commands with the lab's virtual host in place of the recorded one. */
+export function forVirtualHost(lab: ConnectionLab, commands: readonly RedisCommand[]): readonly RedisCommand[] {
+  return commands.map((words) => words.map((word) => word.replaceAll(`arp:amqp:${virtualHost}:`, booksOf(lab))));
+}

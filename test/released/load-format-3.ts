@@ -1,0 +1,43 @@
+import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import type { LeaseObject } from '#io/kube/lease-object.ts';
+import { forVirtualHost, type ConnectionLab } from './connection-lab.ts';
+import { scheduleSeconds, type AllShown } from './format-3-lab.ts';
+import { loadState } from './load-state.ts';
+import { writeRabbit, type RabbitContents } from './rabbit-text.ts';
+import { readRecording } from './recording.ts';
+import { writeVolume, type Files } from './value-files.ts';
+
+interface Kinds {
+  readonly Workflow: Workflow;
+  readonly CronWorkflow: CronWorkflow;
+  readonly WorkerPool: WorkerPool;
+  readonly Lease: LeaseObject;
+}
+
+export interface LoadedFormat3 {
+  /** What the released data API showed. */
+  readonly shown: AllShown;
+  /** The recorded object of this kind and name. */
+  objectOf<Kind extends keyof Kinds>(kind: Kind, name: string): Kinds[Kind];
+}
+
+/** Writes the folder `format-3` of a release into the servers of the lab. */
+export async function loadFormat3(lab: ConnectionLab, commit: string): Promise<LoadedFormat3> {
+  const { commands, objects, read } = readRecording(`${commit}/format-3`, scheduleSeconds);
+  await loadState(
+    { commands: forVirtualHost(lab, commands), objects },
+    { redisUrl: lab.redis.url, cluster: lab.cluster },
+  );
+  await writeRabbit(lab.rabbit, JSON.parse(read('rabbitmq.json')) as RabbitContents);
+  writeVolume(lab.volume, JSON.parse(read('volume.json')) as Files);
+  return {
+    shown: JSON.parse(read('shown.json')) as AllShown,
+    objectOf: <Kind extends keyof Kinds>(kind: Kind, name: string) => {
+      const found = objects.find((object) => object.kind === kind && object.metadata.name === name);
+      if (found === undefined) throw new Error(`the recording has no ${kind} ${name}`);
+      return found as unknown as Kinds[Kind];
+    },
+  };
+}

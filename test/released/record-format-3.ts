@@ -1,0 +1,73 @@
+import { openTestNamespace } from '../support/namespace.ts';
+import { databases, openConnectionLab, type ConnectionLab } from './connection-lab.ts';
+import { namespace, pathOf } from './connections.ts';
+import { allShown, leasePath, queuesPath, runIds, serveAsPod } from './format-3-lab.ts';
+import * as stages from './format-3-stages.ts';
+import { readRabbit, startVirtualHost } from './rabbit-text.ts';
+import { asStored, readObjects } from './read-objects.ts';
+import { jsonFile, writeRecording, type StoredObject } from './recording.ts';
+import { readRedis } from './redis-text.ts';
+import { partsOf, type ReleasedParts } from './released-parts.ts';
+import { dataApiPath } from './shown-by-data-api.ts';
+import { readVolume } from './value-files.ts';
+
+/** Records what the programs in `checkout` store for the features that 0.2.0 did not have. */
+export async function recordFormat3(commit: string, checkout: string): Promise<void> {
+  const parts = await partsOf(checkout);
+  const rabbit = await startVirtualHost();
+  const lab = await openConnectionLab(await parts.openWorkflowLab(namespace), rabbit);
+  const dataApi = await parts.startTestDataApi(lab.cluster, '127.7.3.3');
+  try {
+    const ofOperators = await reachStages(lab, parts, commit);
+    // The operator makes these anew. `features` has Deployments with the launcher.
+    const hasLauncher = (object: StoredObject): boolean =>
+      object.kind === 'Deployment' && /^(python|timed)/.test(object.metadata.name);
+    const objects = [...(await readObjects(lab.cluster.api)).filter((object) => !hasLauncher(object)), ...ofOperators];
+    const files = {
+      'shown.json': jsonFile(await allShown(lab)),
+      'rabbitmq.json': jsonFile(await readRabbit(rabbit)),
+      'volume.json': jsonFile(readVolume(lab.volume)),
+    };
+    const commands = await readRedis(lab.redis.url, Object.values(databases));
+    writeRecording({ folder: `${commit}/format-3`, checkout }, { commands, objects }, files);
+  } finally {
+    await dataApi.stop();
+    await Promise.all([lab.stop(), rabbit.stop()]);
+  }
+}
+
+/** Returns the objects in the namespace of the operators, as a crash of both would have left them. */
+async function reachStages(lab: ConnectionLab, parts: ReleasedParts, commit: string): Promise<readonly StoredObject[]> {
+  const { api } = lab.cluster;
+  const other = await openTestNamespace(api, 'other', lab.connections.bucket.broker.replace(/\d+$/, '9'));
+  await other.create('TaskQueue', 'default', {});
+  const start = (pod: string) => parts.startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: pod } });
+  const operators = [await start('released-1'), await start('released-2')];
+  await stages.queuesAndPools(lab);
+  // It has no pod, so its attempts would name this machine.
+  await lab.worker.stop('SIGTERM');
+  await lab.serve('arpeggio', 'default', 'pod-of-default');
+  const [pod] = await Promise.all([serveAsPod(lab, 'gpu'), lab.serve('volume', 'volume', 'pod-of-volume')]);
+  await stages.dividedLease(lab);
+  await Promise.all([stages.objectlessRuns(lab, commit), stages.givenIds(lab, commit), stages.templates(lab)]);
+  await Promise.all([stages.cache(lab), stages.elements(lab), stages.startAhead(lab), stages.attemptsAndCosts(lab)]);
+  await Promise.all([stages.replacements(lab), stages.beat(lab, parts.BeatLab)]);
+  await stages.untilKey(lab, 'arpeggio', 'arp:trend:*');
+  await stages.schedule(lab);
+  await stages.etaSchedule(lab);
+  const ofOperators = await Promise.all([leasePath, queuesPath].map((path) => api.expect('GET', path)));
+  await Promise.all(operators.map((operator) => operator.stop()));
+
+  // What happens while no operator runs: a deletion, a request for a run without an object, and a note of a worker.
+  await api.expect('DELETE', pathOf('TaskQueue', 'orphan'));
+  await api.call(
+    'PATCH',
+    `${dataApiPath}/canvasruns/canvas-${runIds.asked}`,
+    { spec: { cancel: true } },
+    'application/merge-patch+json',
+  );
+  await lab.client('arpeggio', "app.send_task('square', [3], queue='gpu', task_id='unfolded').get()");
+  await stages.untilNoted(lab, 'unfolded');
+  await pod.stop('SIGKILL');
+  return ofOperators.map(asStored);
+}

@@ -1,0 +1,23 @@
+import type { WorkflowLab } from '../support/workflow-lab.ts';
+import { namespace } from './connections.ts';
+
+export type Shown = Readonly<Record<string, unknown>>;
+
+export const dataApiPath = `/apis/data.arpeggio.dev/v1alpha1/namespaces/${namespace}`;
+
+/** The objects of this kind as a list has them, which is less than `shownByDataApi` gives. */
+export async function listedByDataApi({ cluster }: WorkflowLab, plural: string): Promise<readonly Shown[]> {
+  return ((await cluster.api.expect('GET', `${dataApiPath}/${plural}`)) as { items: readonly Shown[] }).items;
+}
+
+/** Each object of this kind as the data API shows it when it is asked for by name, without its metadata. */
+export async function shownByDataApi(lab: WorkflowLab, plural: string): Promise<readonly Shown[]> {
+  const items = (await listedByDataApi(lab, plural)) as readonly { metadata: { name: string } }[];
+  return Promise.all(items.map(({ metadata }) => shownObject(lab, `${plural}/${metadata.name}`)));
+}
+
+/** `path` is the plural of the kind, and the name. */
+export async function shownObject({ cluster }: WorkflowLab, path: string): Promise<Shown> {
+  const { metadata: _metadata, ...fields } = (await cluster.api.expect('GET', `${dataApiPath}/${path}`)) as Shown;
+  return fields;
+}
