@@ -31,7 +31,7 @@ import { openWorkflowLab } from '../support/workflow-lab.ts';
  * `test/released/feature-stages.ts` describes the recorded state.
  */
 
-const patiently = { timeout: 120_000 };
+const patiently = { timeout: 120_000, interval: 250 };
 
 /** The recorder replaces the host name in a message, which changes its size. */
 const withAnySize = (letter: object): object => ({ ...letter, bytes: expect.any(Number) as unknown });
