@@ -25,6 +25,7 @@ async function countedSince(uids: readonly (string | undefined)[]): Promise<numb
       pods: { group: () => [] },
     },
     config: {},
+    heldPods: { note: () => undefined },
     stuckPools: new StuckPools(),
     taskTimes: { meanOf: () => undefined, forget: () => undefined },
     lastTasks: { forget: () => undefined },
