@@ -5,6 +5,7 @@ import type { Cancelled } from '#core/workflow/state/advance.ts';
 import { encodeSlot } from '#core/workflow/state/slots.ts';
 import { ResultLost } from '#core/workflow/state/value-errors.ts';
 import type { Task } from '../../tools/simulation/canvas/canvas.ts';
+import { Aftermath } from '../../tools/simulation/oracle/aftermath.ts';
 import type { EndedRun } from '../../tools/simulation/oracle/ended-run.ts';
 import { Findings } from '../../tools/simulation/oracle/findings.ts';
 import { judgeRun } from '../../tools/simulation/oracle/judge-run.ts';
@@ -37,11 +38,10 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
   const texts = new Map(kept === undefined ? [] : [[0, kept as JsonText]]);
   const stored = { head, slots, kept: texts, maps: new Map(), ledger: new Map(), outbox: [] };
   const calm = {
-    mayLose: false,
-    mayResend: false,
+    aftermath: new Aftermath([], () => 0),
+    hasOutbox: false,
     latencyMs: 1,
     slowCallsAtMs: [],
-    mayCrash: false,
     queuesKnownAtMs: -Infinity,
     cases: [workflow],
     findings: new Findings(),

@@ -14,9 +14,9 @@ function isNear(worlds: number, recorded: number): boolean {
 
 describe('the engine, in simulated worlds', () => {
   test(
-    `keeps every promise in ${count} fixed ones, before judges as strict as recorded, and what is to be tried occurs`,
+    `keeps every promise in ${count} fixed ones, before judges as strict as recorded, goes the same way twice, and what is to be tried occurs`,
     async () => {
-      const tally = await runSeeds(fixedSeeds);
+      const tally = await runSeeds({ ...fixedSeeds, twice: 200 });
       const { seeds, failures, faults, coverage, excused } = tally;
       console.log(strictnessText(tally));
       const commands = failures.map(
@@ -48,12 +48,6 @@ describe('the engine, in simulated worlds', () => {
     expect(failures).toEqual([]);
     expect(seeds).toBe(40);
     expect(excused['SameCall']).toBeGreaterThan(0);
-  }, 1_800_000);
-
-  test('goes the same way twice under the same seed', async () => {
-    const { seeds, failures } = await runSeeds({ from: 50_001, count: 200, twice: true });
-    expect(failures).toEqual([]);
-    expect(seeds).toBe(200);
   }, 1_800_000);
 
   test('are held to trying everything: a world without faults or events is told of', () => {

@@ -1,4 +1,5 @@
 import { markLost } from '#core/celery/redelivery.ts';
+import type { WorkerEnd } from '#io/brokers/broker.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
@@ -13,10 +14,15 @@ export const deathBugs: Readonly<Record<string, PlantedBug>> = {
     within: 20,
     options: { kinds: [], swarm: withGreedy, spoil: neighboursPay },
   },
+  poolForgetsDeaths: {
+    what: 'in a pool, no death of a worker is counted',
+    within: 20,
+    options: { kinds: [], pools: true, swarm: withGreedyInPool, spoil: () => endingAs('Stopped') },
+  },
   stopsAreDeaths: {
     what: 'a pod that was asked to go is taken to have died of what it ran',
     within: 100,
-    options: { kinds: [], swarm: drained, spoil: stopsAreDeaths },
+    options: { kinds: [], swarm: drained, spoil: () => endingAs('Died') },
   },
 };
 
@@ -26,6 +32,19 @@ const calm = { isCelery: false, pool: undefined, workers: 1, deletes: 0, cancels
 function withGreedy(drawn: Swarm): Swarm {
   drawn.strengths.set('TaskGreedy', 0.2);
   return { ...drawn, ...calm, slots: 4, size: { ...drawn.size, wide: 8 } };
+}
+
+/** The pool keeps its pods, so none is removed before its death is counted. */
+function withGreedyInPool(drawn: Swarm): Swarm {
+  const steady = {
+    minReplicas: 1,
+    maxReplicas: 1,
+    concurrency: 1,
+    edits: 0,
+    pause: undefined,
+    releasesAtMs: undefined,
+  };
+  return { ...withGreedy(drawn), pool: drawn.pool && { ...drawn.pool, ...steady } };
 }
 
 function drained(drawn: Swarm): Swarm {
@@ -51,13 +70,14 @@ function neighboursPay(): () => void {
   );
 }
 
-function stopsAreDeaths(): () => void {
+/** Every worker that is gone is taken to have ended in this way. */
+function endingAs(end: WorkerEnd): () => void {
   return replaced(
     MemoryBroker.prototype,
     'restoreGone',
     (restoreGone) =>
       function (this: MemoryBroker, podUid) {
-        return restoreGone.call(this, podUid, 'Died');
+        return restoreGone.call(this, podUid, end);
       },
   );
 }

@@ -18,6 +18,9 @@ interface Stricken extends Surroundings {
   readonly pool: PoolWorld | undefined;
 }
 
+/** A process that crashed takes its time to start again, also when all else is back. */
+const endedByCalm = /^(OperatorPause|SecretGone|ApiOutage|Redis|BrokerAway)/;
+
 /** What strikes at moments of its own: processes that stop, servers that go away and forget. */
 export class Disasters {
   readonly #world: Stricken;
@@ -37,7 +40,10 @@ export class Disasters {
 
   /** Whatever is away comes back now. */
   end(): void {
+    const { faults, timeline } = this.#world;
     for (const comeBack of this.#returns) comeBack();
+    for (const spell of faults.spells)
+      if (endedByCalm.test(spell.kind)) spell.untilMs = Math.min(spell.untilMs, timeline.nowMs);
   }
 
   #planOne(kind: DisasterKind, i: number): void {
@@ -55,8 +61,8 @@ export class Disasters {
   }
 
   #strike(kind: DisasterKind, key: string): void {
-    const ms = (least: number, most: number): number => this.#world.faults.size(`${key}/ms`, least, most);
-    const { leadership, api } = this.#world;
+    const { leadership, api, faults } = this.#world;
+    const ms = (least: number, most: number): number => faults.lasts(key, faults.size(`${key}/ms`, least, most));
     const strikes: Record<DisasterKind, () => void> = {
       OperatorCrash: () => this.#onOperator(key, (operator) => leadership.crash(operator, ms(10, 8_000))),
       OperatorPause: () => this.#onOperator(key, (operator) => leadership.pause(operator, ms(20, 20_000))),

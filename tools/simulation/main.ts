@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import { kindOf } from './kernel/faults.ts';
 import { setTraps } from './kernel/traps.ts';
 import { checkPropertiesAfresh } from '../test-run/fresh-properties.ts';
+import { families } from './families.ts';
 import { plantedBugs } from './planted-bugs.ts';
 import { runSeeds } from './many-seeds.ts';
 import { busyPodsGone, neverMet, SEEDS_THAT_MEET_ALL } from './oracle/coverage.ts';
@@ -29,15 +30,17 @@ const usage = `usage: npm run simulate -- [options]
   --costs       only worlds in which the costs of pods and runs are booked; else every fiftieth seed has one besides
   --operators N so many operators divide the namespaces, among rollouts and beside a released one
   --forgets     only worlds whose Redis may lose data: the last second, what a replica lacked, or everything
+  --family NAME only worlds that are made for one promise: ${Object.keys(families).join(', ')}
   --years N     no such worlds, but N years of schedules with two operators; --from gives the first seed
   --bug NAME    with a planted bug: ${Object.keys(plantedBugs).join(', ')}`;
 
 const values = readOptions();
-const { bug, forgets, interrupted, canvases, graphs, cached, costs } = values;
+const { bug, forgets, interrupted, canvases, graphs, cached, costs, family } = values;
 const pools = values.pools || interrupted;
 if (bug !== undefined && plantedBugs[bug] === undefined) failUsage(`no bug is ${bug}`);
+if (family !== undefined && families[family] === undefined) failUsage(`no family is ${family}`);
 const operators = values.operators === undefined ? undefined : whole('operators', values.operators);
-const planted = optionsOf({ bug, forgets, pools, interrupted, canvases, graphs, cached, costs, operators });
+const planted = optionsOf({ bug, forgets, pools, interrupted, canvases, graphs, cached, costs, operators, family });
 const worldFlags = [
   forgets ? ' --forgets' : '',
   canvases ? ' --canvases' : '',
@@ -46,6 +49,7 @@ const worldFlags = [
   costs ? ' --costs' : '',
   interrupted ? ' --interrupted' : pools ? ' --pools' : '',
   operators === undefined ? '' : ` --operators ${operators}`,
+  family === undefined ? '' : ` --family ${family}`,
   bug === undefined ? '' : ` --bug ${bug}`,
 ].join('');
 
@@ -73,6 +77,7 @@ function readOptions() {
         operators: { type: 'string' },
         only: { type: 'string' },
         variant: { type: 'string' },
+        family: { type: 'string' },
         bug: { type: 'string' },
         forgets: { type: 'boolean', default: false },
         canvases: { type: 'boolean', default: false },
@@ -113,6 +118,7 @@ async function runMany(count: number, from: number, threads: number): Promise<vo
     cached,
     costs,
     operators,
+    family,
     ...(bug === undefined ? {} : { bug }),
     told: ({ seeds, failures }) => {
       for (const { seed, violation } of failures.slice(shown)) console.log(`seed ${seed}: ${violation}`);
@@ -180,7 +186,7 @@ async function showFailure(seed: number, violation: string): Promise<void> {
   const kind =
     worldFlags === ''
       ? ''
-      : `, ${JSON.stringify({ forgets, pools, interrupted, canvases, graphs, cached, costs, operators })}`;
+      : `, ${JSON.stringify({ forgets, pools, interrupted, canvases, graphs, cached, costs, operators, family })}`;
   console.log('  to keep this world in `npm test`, add this row to test/simulation/rare-worlds.test.ts:');
   console.log(`    ['WHAT IT SHOWS', ${seed}, /${needs}/${kind}],`);
 }

@@ -8,7 +8,8 @@ export interface ManySeeds {
   /** Threads that share the seeds. Default 2. */
   readonly threads?: number;
   readonly endsAtFailure?: boolean;
-  readonly twice?: boolean;
+  /** So many of the first seeds run twice. Default 0. */
+  readonly twice?: number;
   /** Redis may forget, in part or wholly. */
   readonly forgets?: boolean;
   /** Every world has a pool; else a share of them has. */
@@ -23,6 +24,7 @@ export interface ManySeeds {
   readonly costs?: boolean;
   /** So many operators divide the namespaces. Default: one leads in all. */
   readonly operators?: number | undefined;
+  readonly family?: string | undefined;
   readonly bug?: string;
   /** With `bug`: the same worlds without it. Default no. */
   readonly isHealthy?: boolean;
@@ -34,7 +36,7 @@ export interface ManySeeds {
 export async function runSeeds({ threads = 2, told, ...many }: ManySeeds): Promise<Tally> {
   const whole = emptyTally();
   const taken = newCounter();
-  const usual = { endsAtFailure: false, twice: false, forgets: false, pools: false, interrupted: false };
+  const usual = { endsAtFailure: false, twice: 0, forgets: false, pools: false, interrupted: false };
   const share: SeedShare = { ...usual, canvases: false, graphs: false, isHealthy: false, ...many, taken };
   const work = async (): Promise<void> => {
     for await (const tally of inThread(share)) {

@@ -6,6 +6,7 @@ import type { ResultListener, ResultStore } from '#io/results/result-store.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import { decodeOutboxEntry, type OutboxEntry } from '#io/brokers/outbox-entry.ts';
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import { aftermathBugs } from './aftermath-bugs.ts';
 import { brokerBugs } from './broker-bugs.ts';
 import { cacheBugs } from './cache-bugs.ts';
 import { costBugs } from './cost/cost-bugs.ts';
@@ -19,7 +20,7 @@ import { weightBugs } from './pools/weight-bugs.ts';
 import { leaderBugs } from './leader-bugs.ts';
 import { limitBugs } from './limit-bugs.ts';
 import type { PlantedBug } from './planted-bug.ts';
-import { recoveryBugs } from './recovery-bugs.ts';
+import { looseChain, recoveryBugs } from './recovery-bugs.ts';
 import { reportBugs } from './report-bugs.ts';
 import { canvasBugs } from './sent/canvas-bugs.ts';
 import { shareBugs } from './shares/share-bugs.ts';
@@ -44,7 +45,15 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
     options: {
       kinds: ['OperatorCrash'],
       ports: ackBeforeRecord,
-      swarm: (drawn) => ({ ...drawn, isElsewhere: true, latencyMs: 10 }),
+      canvases: [looseChain(20)],
+      swarm: (drawn) => ({
+        ...drawn,
+        isElsewhere: true,
+        latencyMs: 10,
+        taskMs: 1,
+        faultsEndMs: 2_000,
+        pool: undefined,
+      }),
     },
   },
   staleRead: {
@@ -89,6 +98,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...escalationBugs,
   ...deathBugs,
   ...recoveryBugs,
+  ...aftermathBugs,
 };
 
 /** The store with some of its methods replaced. */

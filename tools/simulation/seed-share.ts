@@ -1,4 +1,5 @@
 import { defined } from '#core/base/defined.ts';
+import { families } from './families.ts';
 import { withGraphs } from './graphs.ts';
 import { count, emptyTally, type Tally } from './report.ts';
 import { runSeed, type SeedOptions } from './seed-run.ts';
@@ -14,8 +15,8 @@ export interface SeedShare {
   readonly taken: Int32Array;
   /** Ends at the first failure. */
   readonly endsAtFailure: boolean;
-  /** Each seed twice: both must give one hash. */
-  readonly twice: boolean;
+  /** So many of the first seeds run twice: both runs must give one hash. */
+  readonly twice: number;
   /** Redis may forget. */
   readonly forgets: boolean;
   /** Every world has a pool. */
@@ -32,6 +33,8 @@ export interface SeedShare {
   readonly costs?: boolean;
   /** So many operators divide the namespaces. Default: one leads in all. */
   readonly operators?: number | undefined;
+  /** Name of a family of worlds. */
+  readonly family?: string | undefined;
   /** Name of a planted bug. */
   readonly bug?: string | undefined;
   /** The worlds that show the bug, without it. */
@@ -50,7 +53,7 @@ export async function runShare(share: SeedShare, tell: (tally: Tally) => void): 
     const seed = share.from + nth;
     const result = await runSeed(seed, options);
     count(tally, result);
-    if (share.twice && (await runSeed(seed, options)).hash !== result.hash) {
+    if (nth < share.twice && (await runSeed(seed, options)).hash !== result.hash) {
       tally.failures.push({ seed, violation: 'two runs of the seed went different ways', faults: [] });
     }
     if (tally.failures.length > 0 && share.endsAtFailure) Atomics.store(share.taken, 0, share.count);
@@ -65,16 +68,31 @@ export async function runShare(share: SeedShare, tell: (tally: Tally) => void): 
 export type WorldKind = Partial<
   Pick<
     SeedShare,
-    'bug' | 'isHealthy' | 'forgets' | 'pools' | 'interrupted' | 'canvases' | 'graphs' | 'cached' | 'costs' | 'operators'
+    | 'bug'
+    | 'isHealthy'
+    | 'forgets'
+    | 'pools'
+    | 'interrupted'
+    | 'canvases'
+    | 'graphs'
+    | 'cached'
+    | 'costs'
+    | 'operators'
+    | 'family'
   > &
     Pick<SeedOptions, 'variant'>
 >;
 
+/** With both, the bug is planted in the worlds of the family. */
+function namedOptions({ bug = '', family = '' }: WorldKind): SeedOptions {
+  return { ...plantedBugs[bug]?.options, ...families[family]?.options };
+}
+
 export function optionsOf(kind: WorldKind): SeedOptions {
-  const { bug, isHealthy, forgets = false, pools, interrupted, canvases, graphs, operators } = kind;
+  const { isHealthy, forgets = false, pools, interrupted, canvases, graphs, operators } = kind;
   return {
     ...defined({ operators, costs: kind.costs, variant: kind.variant }),
-    ...(bug === undefined ? {} : plantedBugs[bug]!.options),
+    ...namedOptions(kind),
     ...(isHealthy
       ? { ports: undefined, asked: undefined, reader: undefined, kube: undefined, lease: undefined, spoil: undefined }
       : {}),

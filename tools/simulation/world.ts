@@ -110,7 +110,7 @@ export class World implements Surroundings {
     });
     const nowMs = (): number => this.timeline.nowMs;
     this.faults = new Faults({ seed, strengths: swarm.strengths, only: options.only, variant: options.variant, nowMs });
-    this.oracle = new Oracle({ nowMs, hasStruck: (kinds) => this.faults.hasStruck(kinds), latencyMs: swarm.latencyMs });
+    this.oracle = new Oracle({ nowMs, spells: this.faults.spells, latencyMs: swarm.latencyMs });
     this.apiServer = { actor: new Actor('api'), isUp: true, incarnation: 1 };
     const [uids, ofFixtures] = [this.chance.split('uids'), this.chance.split('fixtures')];
     this.api = new FakeApiServer({
@@ -126,6 +126,11 @@ export class World implements Surroundings {
       faults: this.faults,
       latencyMs: swarm.latencyMs,
     });
+    const { onAnnounced } = this.home;
+    this.home.onAnnounced = (id, text) => {
+      this.oracle.resultStored(id, text);
+      onAnnounced(id, text);
+    };
     this.fleet = new WorkerFleet(this);
     this.user = new SimulatedUser(this);
     this.client = swarm.sent && new CeleryClient(this, swarm.sent);
@@ -211,7 +216,10 @@ export class World implements Surroundings {
   #effect(when: 'Before' | 'After', client: Actor, what: string): void {
     this.options.effects?.(when, client, what, () => {
       const operator = this.operators.find(({ actor }) => actor === client);
-      if (operator !== undefined) this.leadership.crash(operator, 500);
+      if (operator === undefined) return;
+      const key = `OperatorCrash!${when} ${what}`;
+      this.faults.note(key);
+      this.leadership.crash(operator, this.faults.lasts(key, 500));
     });
   }
 
@@ -305,7 +313,7 @@ export class World implements Surroundings {
   async #judge(): Promise<void> {
     const { findings } = this.oracle;
     // Beside a pool whose pods find no node, runs end only if the other pool does the work.
-    if (this.faults.hasStruck(/^PoolHomeless/)) findings.checked.add('P25');
+    if (this.faults.spells.some(({ kind }) => kind === 'PoolHomeless')) findings.checked.add('P25');
     for (const workflow of this.cases) {
       if (workflow.isDeleted) continue;
       const why = (): string => `${workflow.key} has not ended within ${calmMs / 1000} s after the last fault`;

@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { apiRecoveryMs, recoveryMs } from '../../../tools/simulation/oracle/aftermath.ts';
 import { allowanceNames, allowances } from '../../../tools/simulation/oracle/allowances.ts';
 import { promiseNames } from '../../../tools/simulation/oracle/promises.ts';
+import { silenceNoticedMs } from '../../../tools/simulation/servers/watch-stream.ts';
 import { toldAllowances } from '../../support/guarantees-page.ts';
 
 const root = new URL('../../../', import.meta.url);
@@ -25,4 +27,11 @@ test('each allowance is granted by some judge', () => {
 test('the page of the simulation lists the promises that have a recorded share, and no others', () => {
   const told = [...read('docs/simulation.md').matchAll(/^\| (P\d+) \|/gm)].map(([, name]) => name);
   expect(told).toEqual(promiseNames);
+});
+
+test('the page of guarantees says for how long the judges let a failure count', () => {
+  const told = [...read('docs/guarantees.md').matchAll(/^\| [^|]+ \| (\d+) s\b/gm)].map(
+    ([, seconds]) => Number(seconds) * 1_000,
+  );
+  expect(told).toEqual([apiRecoveryMs, silenceNoticedMs + recoveryMs, recoveryMs]);
 });

@@ -86,7 +86,7 @@ export class HintChannel {
     }
     if (this.#faults.strike('HintLost', name) !== undefined) return;
     const late = this.#faults.strike('HintLate', name);
-    const delayMs = this.#latencyMs + (late === undefined ? 0 : this.#faults.size(late, 5, 8_000));
+    const delayMs = this.#latencyMs + (late === undefined ? 0 : this.#faults.duration(late, 5, 8_000));
     const times = this.#faults.strike('HintRepeated', name) === undefined ? 1 : 2;
     for (let i = 0; i < times; i += 1) {
       this.#timeline.in(delayMs * (1 + 3 * i), subscriber.client, 'hint', () => {

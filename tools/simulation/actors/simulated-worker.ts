@@ -331,7 +331,7 @@ export class SimulatedWorker {
     const hung = faults.strike('WorkerHangs', this.actor.name);
     if (hung !== undefined) {
       const { timeline } = this.#around;
-      timeline.in(faults.size(hung, 5_000, 60_000), this.actor, 'killed', () => {
+      timeline.in(faults.duration(hung, 5_000, 60_000), this.actor, 'killed', () => {
         if (this.#hung.has(tag)) this.kill();
       });
       this.#hung.add(tag);

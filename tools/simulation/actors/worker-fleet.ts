@@ -29,6 +29,8 @@ export interface PodOwner {
   ended(worker: SimulatedWorker): void;
   /** The cluster takes the pod for gone, though its worker lives. */
   lose(podUid: string): void;
+  /** Whether the pod was asked to go, or its object is gone. Absent: pods go only together with their workers. */
+  isRemoved?(podUid: string): boolean;
 }
 
 /** Where a worker runs, and what it serves. */
@@ -71,13 +73,13 @@ export class WorkerFleet {
     const vanishes = faults.strike('MessageVanishes', 'queue');
     if (vanishes !== undefined) {
       const ids = new Set([messageId(message) ?? '']);
-      timeline.in(faults.size(vanishes, 0, 1_000), broker.actor, 'a message vanishes', () => {
+      timeline.in(faults.duration(vanishes, 0, 1_000), broker.actor, 'a message vanishes', () => {
         broker.change(({ broker: queues }) => void queues.withdraw(queue, ids));
       });
     }
     const repeated = faults.strike('MessageRepeated', 'queue');
     if (repeated !== undefined) {
-      timeline.in(faults.size(repeated, 0, 1_000), broker.actor, 'a message is repeated', () => {
+      timeline.in(faults.duration(repeated, 0, 1_000), broker.actor, 'a message is repeated', () => {
         broker.change(({ broker: queues }) => void queues.publish([{ queue, priority: 0, text: message }]));
       });
     }
@@ -169,7 +171,8 @@ export class WorkerFleet {
         broken: (violation) => this.#world.oracle.fail(violation),
         died: (dead) => {
           this.#workers = this.#workers.filter((each) => each !== dead);
-          this.#deaths.ended(dead.unfinishedTexts, dead.isDraining ? 'Asked' : 'Died');
+          const isRemoved = (): boolean => owner.isRemoved?.(podUid) === true;
+          this.#deaths.ended(dead.unfinishedTexts, dead.isDraining ? 'Asked' : 'Died', isRemoved);
           this.#deaths.leftRecorded(dead.unacknowledgedTexts);
           owner.ended(dead);
         },
@@ -227,7 +230,7 @@ export class WorkerFleet {
     const end = this.executeSent?.(called) ?? this.#execute(called);
     const vanishes = faults.strike('ResultVanishes', 'results');
     if (vanishes !== undefined) {
-      timeline.in(faults.size(vanishes, 0, 3_000), home.actor, 'a result vanishes', () => {
+      timeline.in(faults.duration(vanishes, 0, 3_000), home.actor, 'a result vanishes', () => {
         home.change(({ results }) => results.deleteLatest());
       });
     }

@@ -75,6 +75,13 @@ export interface Struck {
   readonly atMs: number;
 }
 
+/** The time in which one fault acts. */
+export interface Spell {
+  readonly kind: string;
+  readonly fromMs: number;
+  untilMs: number;
+}
+
 export function kindOf(key: string): string {
   return key.slice(0, key.search(/[@!]/));
 }
@@ -96,9 +103,11 @@ export interface FaultsOptions {
  */
 export class Faults {
   readonly struck: Struck[] = [];
+  /** One for each that struck. */
+  readonly spells: Spell[] = [];
   readonly #options: FaultsOptions;
   readonly #asked = new Map<string, number>();
-  readonly #struckKinds = new Set<string>();
+  readonly #spellsByKey = new Map<string, Spell>();
   #isQuiet = false;
 
   constructor(options: FaultsOptions) {
@@ -134,16 +143,25 @@ export class Faults {
     return key;
   }
 
-  /** The fault with this key strikes now. */
+  /** The fault with this key strikes now. It acts for a moment, unless `lasts` is told otherwise. */
   note(key: string): void {
-    this.struck.push({ key, atMs: this.#options.nowMs() });
-    this.#struckKinds.add(kindOf(key));
+    const atMs = this.#options.nowMs();
+    const spell = { kind: kindOf(key), fromMs: atMs, untilMs: atMs };
+    this.struck.push({ key, atMs });
+    this.spells.push(spell);
+    this.#spellsByKey.set(key, spell);
   }
 
-  /** Whether a fault has struck whose kind matches. Default: of any kind. */
-  hasStruck(kinds = /./): boolean {
-    for (const kind of this.#struckKinds) if (kinds.test(kind)) return true;
-    return false;
+  /** The fault with this key acts for so long from now on. Returns `ms`. */
+  lasts(key: string, ms: number): number {
+    const spell = this.#spellsByKey.get(key);
+    if (spell !== undefined) spell.untilMs = this.#options.nowMs() + ms;
+    return ms;
+  }
+
+  /** Draws for how long a fault acts, from now on. */
+  duration(key: string, leastMs: number, mostMs: number): number {
+    return this.lasts(key, this.size(key, leastMs, mostMs));
   }
 
   /** A number that belongs to a fault that struck: how long, how much. Both bounds included. */

@@ -92,7 +92,7 @@ export class Link {
     const site = client.name;
     const lost = faults.strike('RequestLost', site);
     if (lost !== undefined) {
-      this.#answer(calls, () => ({ error: failure('no answer in time') }), faults.size(lost, 1, 5_000));
+      this.#answer(calls, () => ({ error: failure('no answer in time') }), faults.duration(lost, 1, 5_000));
       return;
     }
     const outcomes = calls.map(({ what, perform }) => {
@@ -102,11 +102,11 @@ export class Link {
     for (const { what } of calls) witness?.('After', client, what);
     const unheard = faults.strike('AnswerLost', site);
     if (unheard !== undefined) {
-      this.#answer(calls, () => ({ error: failure('no answer in time') }), faults.size(unheard, 1, 5_000));
+      this.#answer(calls, () => ({ error: failure('no answer in time') }), faults.duration(unheard, 1, 5_000));
       return;
     }
     const slow = faults.strike('Slow', site);
-    const delayMs = this.#delay() + (slow === undefined ? 0 : faults.size(slow, 20, 8_000));
+    const delayMs = this.#delay() + (slow === undefined ? 0 : faults.duration(slow, 20, 8_000));
     this.#answer(calls, (index) => outcomes[index]!(), delayMs);
   }
 

@@ -1,6 +1,7 @@
 import type { AheadStatus } from '#core/resources/start-ahead.ts';
 import type { PoolSwarm } from '../pools/pool-swarm.ts';
 import type { Surroundings } from '../surroundings.ts';
+import { anyFault } from './aftermath.ts';
 import type { Allowed } from './allowances.ts';
 
 /** A status is written once a second at most, and a pod goes after two readings and some calls. */
@@ -28,9 +29,8 @@ export class AheadJudge {
     this.#swarm = swarm;
   }
 
-  /** The most pods that the status has shown for expected work within this time. */
-  podsWithin(ms: number): number {
-    const sinceMs = this.#world.timeline.nowMs - ms;
+  /** The most pods that the status has shown for expected work since then. */
+  podsSince(sinceMs: number): number {
     return Math.max(0, ...this.#shown.filter(({ untilMs }) => untilMs >= sinceMs).map(({ pods }) => pods));
   }
 
@@ -49,7 +49,10 @@ export class AheadJudge {
       this.#heldMs.set(id, heldMs);
       this.#guessedAtMs = nowMs;
       const why = (): string => `guess ${id} had pods for ${heldMs} ms, and startAhead is ${startAheadMs} ms`;
-      oracle.hold('P28', heldMs <= startAheadMs + this.#lagMs, why, allowed);
+      oracle.hold('P28', heldMs <= startAheadMs + this.#lagMs, why, {
+        ...allowed,
+        UnevenAfterFault: oracle.aftermath.touches(anyFault, nowMs - heldMs),
+      });
     }
     // What the status lists excuses pods, so a pool without `startAhead` may list nothing.
     if (startAheadMs === 0 && pods + guesses.length > 0)
@@ -65,11 +68,17 @@ export class AheadJudge {
   emptied(allowed: Allowed<'P28'>): void {
     if (this.#guessedAtMs === -Infinity || this.#holding.length > 0) return;
     const { scaleDownDelayMs, idleTimeoutMs, pollEveryMs } = this.#swarm;
-    const keptUntilMs = this.#demandAtMs + pollEveryMs + Math.max(1_000, scaleDownDelayMs, idleTimeoutMs);
+    const delayMs = pollEveryMs + Math.max(1_000, scaleDownDelayMs, idleTimeoutMs);
+    const keptUntilMs = this.#demandAtMs + delayMs;
     const lateMs = this.#world.timeline.nowMs - Math.max(keptUntilMs, this.#guessedAtMs);
     const why = (): string =>
       `the last pod went ${lateMs} ms after its guess and the delays of the last task were over`;
-    this.#world.oracle.hold('P28', lateMs <= this.#lagMs + 2 * pollEveryMs, why, allowed);
+    const { oracle, timeline } = this.#world;
+    oracle.hold('P28', lateMs <= this.#lagMs + 2 * pollEveryMs, why, {
+      ...allowed,
+      // A new leader begins the delays of the pool anew.
+      UnevenAfterFault: oracle.aftermath.touches(anyFault, timeline.nowMs - delayMs),
+    });
   }
 
   get #lagMs(): number {

@@ -37,7 +37,7 @@ export const allowances = {
   Suspended: ['P19', 'P32'],
   QueueUnknown: ['P32'],
   SameCall: ['P32'],
-  LateAfterFault: ['P14', 'P20', 'P22', 'P27', 'P29', 'P32'],
+  LateAfterFault: ['P14', 'P20', 'P22', 'P27', 'P29', 'P32', 'P39'],
   EarlyAfterSlowCall: ['P15'],
   UnevenAfterFault: ['P18', 'P19', 'P28', 'P30'],
   HandedBack: ['P18'],

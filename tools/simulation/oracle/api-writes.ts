@@ -6,6 +6,8 @@ import type { StoredObject } from '../servers/object-rules.ts';
 export interface WritesOf {
   /** When it was created, in virtual time. */
   readonly createdAtMs: number;
+  /** When its last status or event was written. */
+  writtenAtMs: number;
   statuses: number;
   events: number;
   /** Changes of its spec, the creation not counted. */
@@ -29,7 +31,9 @@ export class ApiWrites {
     if (object.kind === 'Event') {
       const { uid = '' } = (object as unknown as { readonly regarding: { readonly uid?: string } }).regarding;
       const writes = this.#byUid.get(uid);
-      if (writes !== undefined) writes.events += 1;
+      if (writes === undefined) return;
+      writes.events += 1;
+      writes.writtenAtMs = nowMs;
     }
     if (object.kind === 'Workflow') this.#workflow(object, before, nowMs);
   }
@@ -40,6 +44,7 @@ export class ApiWrites {
     if (known === undefined || before === undefined) {
       this.#byUid.set(uid, {
         createdAtMs: nowMs,
+        writtenAtMs: nowMs,
         statuses: 0,
         events: 0,
         wishes: 0,
@@ -51,6 +56,7 @@ export class ApiWrites {
     if (generation !== before.metadata.generation) known.wishes += 1;
     if (stringifyJson(object.status ?? null) === stringifyJson(before.status ?? null)) return;
     known.statuses += 1;
+    known.writtenAtMs = nowMs;
     const { finishedAt } = object.status as WorkflowStatus;
     known.stuckPools += Number(isNewlyStuck(object, before));
     known.endedAtMs = finishedAt === undefined ? undefined : (known.endedAtMs ?? nowMs);

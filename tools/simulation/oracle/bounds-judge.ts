@@ -38,7 +38,7 @@ export class BoundsJudge {
   }
 
   #look(): void {
-    const { oracle, faults, broker, timeline } = this.#world;
+    const { oracle, broker, timeline } = this.#world;
     if (!broker.isUp || broker.isHanging) this.#drivenSinceMs = timeline.nowMs + opensMs;
     for (const workflow of oracle.cases) {
       const { key, isDeleted, finished, stored, retryFailed } = workflow;
@@ -47,7 +47,7 @@ export class BoundsJudge {
       oracle.hold('P20', late === undefined, () => `${key}: ${late}`, {
         // Who has a run tried again takes back what was to end it; it may be one that had ended before it began.
         NewRound: stored.head.round > 0 || retryFailed > 0,
-        LateAfterFault: faults.hasStruck(/^(?!BrokerAway)/),
+        LateAfterFault: oracle.aftermath.lasts(/^(?!BrokerAway)/),
       });
     }
   }

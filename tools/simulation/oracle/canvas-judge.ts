@@ -3,7 +3,7 @@ import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { decodeResultMeta, statusOf } from '#core/celery/result-meta.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { BodyEnd, Called } from '../actors/run-message.ts';
-import { hindering } from './hindering-faults.ts';
+import { anyFault, hindering } from './aftermath.ts';
 import { Violation } from './violation.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -100,7 +100,7 @@ export class CanvasJudge {
     const { task, id, headers } = message.value;
     const [runUid = ''] = (JSON.parse(headers.get('arpeggio_key') ?? '""') as string).split('/');
     const sent = this.#caseOf(task);
-    const pushed = { task, id, runUid, round: fields.round, attempt: fields.attempt };
+    const pushed = { task, id, runUid, round: fields.round, attempt: fields.attempt, atMs: this.#world.timeline.nowMs };
     this.#judgeRepeat(sent, pushed);
     sent.pushed.push(pushed);
   }
@@ -129,10 +129,13 @@ export class CanvasJudge {
   }
 
   /** A leader that stays writes back the live runs that Redis has lost. */
-  #excusesOf({ mayBeLost, wasUnbegunAtLoss, fate }: CanvasCase) {
-    const { faults, swarm } = this.#world;
-    const mayHaveNewLeader = faults.hasStruck(
-      swarm.hasLease ? /^(Operator|TwoLeaders|Api|Slow|Request|Answer)/ : /^(Operator|TwoLeaders)/,
+  #excusesOf({ mayBeLost, wasUnbegunAtLoss, lossesAtMs, fate }: CanvasCase) {
+    const { aftermath } = this.#world.oracle;
+    const unseating = this.#world.swarm.hasLease
+      ? /^(Operator|TwoLeaders|Api|Slow|Request|Answer)/
+      : /^(Operator|TwoLeaders)/;
+    const mayHaveNewLeader = lossesAtMs.some((atMs) =>
+      aftermath.touches(unseating, atMs, aftermath.overAtMs(hindering, atMs)),
     );
     return {
       CanvasLost: mayBeLost && (wasUnbegunAtLoss || mayHaveNewLeader),
@@ -141,23 +144,24 @@ export class CanvasJudge {
   }
 
   #judgeRepeat(sent: CanvasCase, now: Pushed): void {
-    const { oracle, faults, swarm } = this.#world;
+    const { oracle, swarm } = this.#world;
+    const { aftermath } = oracle;
     const { task, runUid, round, attempt } = now;
-    const hasLost = sent.lossesAtMs.length > 0 || faults.hasStruck(losingKeys);
+    const hasLost = sent.lossesAtMs.length > 0 || aftermath.touches(losingKeys, sent.sentAtMs);
     const isSameRun = sent.pushed.every((each) => each.runUid === runUid);
     oracle.hold('P35', isSameRun, () => `${sent.name} has a second run`, { CanvasAgain: sent.lossesAtMs.length > 0 });
     const before = sent.pushed.filter((each) => each.task === task && each.runUid === runUid);
     const isCopy = before.some((each) => each.round === round && each.attempt === attempt);
     oracle.hold('P35', !isCopy, () => `${task} is sent twice`, {
       SentAgainAfterLoss: hasLost,
-      SentAgainFromOutbox: swarm.isElsewhere && faults.hasStruck(hindering),
+      SentAgainFromOutbox: swarm.isElsewhere && aftermath.lasts(hindering),
     });
     if (before.length === 0) this.#judgeFirstId(sent, now, hasLost);
     else if (!isCopy) {
       const isRetried = task === sent.fate.failing && sent.asked.has('Retry');
       oracle.hold(
         'P35',
-        isRetried || faults.hasStruck(losingAttempts),
+        isRetried || aftermath.touches(losingAttempts, before.at(-1)!.atMs),
         () => `${task} gets a further attempt without a cause`,
         { NewRound: hasLost },
       );
@@ -213,12 +217,13 @@ export class CanvasJudge {
   }
 
   /** Its tasks together took less than `workflowAfter`, however long they waited in their queue. */
-  #isQuickSuccess({ id, fate, heard, canvas }: CanvasCase): boolean {
-    const { swarm, faults } = this.#world;
+  #isQuickSuccess({ id, fate, heard, canvas, sentAtMs, pushed }: CanvasCase): boolean {
+    const { swarm, oracle } = this.#world;
     const { workflowAfterMs = 0 } = this.#sent;
     if (fate.isPromoted || fate.failing !== undefined || statusOf(heard.get(id) ?? '') !== 'SUCCESS') return false;
     const longestMs = canvas.tasks.length * (2 * swarm.taskMs + 10 * swarm.latencyMs);
-    return workflowAfterMs === neverMs || (longestMs < workflowAfterMs && !faults.hasStruck());
+    const isCalm = !oracle.aftermath.touches(anyFault, sentAtMs, (pushed.at(-1)?.atMs ?? sentAtMs) + workflowAfterMs);
+    return workflowAfterMs === neverMs || (longestMs < workflowAfterMs && isCalm);
   }
 
   #written(object: StoredObject): void {

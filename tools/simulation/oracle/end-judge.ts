@@ -2,17 +2,10 @@ import type { StoredRun } from '#core/workflow/state/advance.ts';
 import { lateQueueMs } from '../queues.ts';
 import type { Surroundings } from '../surroundings.ts';
 import { evaluationOf, stageOf, type Circumstances } from './ended-run.ts';
-import { hindering } from './hindering-faults.ts';
 import { judgeRun, shownState } from './judge-run.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
-/** Faults after which a task may never answer, though it ran. */
-const losing =
-  /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|Redis|RequestLost|AnswerLost|Slow)/;
-
-type JudgedWorld = Pick<Surroundings, 'oracle' | 'swarm' | 'faults' | 'home'> & {
-  readonly options: { readonly effects?: unknown };
-};
+type JudgedWorld = Pick<Surroundings, 'oracle' | 'swarm' | 'faults' | 'home'>;
 
 /** Compares the end that a Workflow's status shows with its run, by what went wrong in its world. */
 export class EndJudge {
@@ -67,20 +60,18 @@ export class EndJudge {
    */
   #wasSeenBeforeLoss(workflow: WorkflowCase, state: string): boolean {
     const stored = workflow.endedBeforeLoss;
-    if (stored === undefined || !this.#world.faults.hasStruck(/^TwoLeaders/)) return false;
+    if (stored === undefined || !workflow.wasRestoredAmongLeaders) return false;
     return state === shownState(stored, evaluationOf({ workflow, stored }).states[0]);
   }
 
   #circumstancesOf(workflow: WorkflowCase): Circumstances {
-    const { oracle, swarm, faults, options } = this.#world;
-    const mayCrash = options.effects !== undefined;
+    const { oracle, swarm, faults } = this.#world;
     return {
-      mayLose: faults.hasStruck(losing),
-      mayResend: swarm.isElsewhere && (mayCrash || faults.hasStruck(hindering)),
+      aftermath: oracle.aftermath,
+      hasOutbox: swarm.isElsewhere,
       losses: wasOverBeforeLoss(workflow) ? 0 : workflow.losses,
       latencyMs: swarm.latencyMs,
       slowCallsAtMs: faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
-      mayCrash,
       queuesKnownAtMs: Math.max(swarm.queueComesLate ? lateQueueMs : 0, swarm.escalation?.comesAtMs ?? 0) || -Infinity,
       cases: oracle.cases,
       findings: oracle.findings,
@@ -93,22 +84,24 @@ export class EndJudge {
     if (run === undefined) return undefined;
     const stored = this.#runToJudge(workflow, await home.data.runs.read(run));
     if (stored === undefined || this.#isUnbegun(workflow, stored)) return undefined;
-    const isInMemory =
-      faults.hasStruck(/^ValuesLost/) && [...workflow.keptEver.keys()].some((at) => !stored.kept.has(at));
-    const mayRemember = oracle.findings.excuses('P4', { ResultOnlyInMemory: workflow.losses > 0 && isInMemory });
+    const hasLostValues = faults.spells.some(
+      ({ kind, fromMs }) => kind === 'ValuesLost' && workflow.lossesAtMs.includes(fromMs),
+    );
+    const isInMemory = hasLostValues && [...workflow.keptEver.keys()].some((at) => !stored.kept.has(at));
+    const mayRemember = oracle.findings.excuses('P4', { ResultOnlyInMemory: isInMemory });
     return { run, stored: mayRemember ? { ...stored, kept: new Map([...workflow.keptEver, ...stored.kept]) } : stored };
   }
 
   /** The run as Redis has it. If that is no longer the run whose end was shown, the run as it stood at that end. */
   #runToJudge(workflow: WorkflowCase, held: StoredRun | undefined): StoredRun | undefined {
-    const { oracle, faults } = this.#world;
+    const { oracle } = this.#world;
     if (held !== undefined && isStillWhole(workflow, held)) return held;
     if (!oracle.findings.excuses('P4', { LostAfterEnd: workflow.losses > 0 })) return held;
     const stored = workflow.storedAtEnd ?? held;
     if (stored === undefined || stageOf(workflow, stored) === 'Ended') return stored;
     // A second leader was still running it again after a loss: the end that was shown is the one before the loss.
     const { endedBeforeLoss } = workflow;
-    const isEarlierEnd = endedBeforeLoss !== undefined && faults.hasStruck(/^TwoLeaders/);
+    const isEarlierEnd = endedBeforeLoss !== undefined && workflow.wasRestoredAmongLeaders;
     return oracle.findings.excuses('P4', { EitherEnd: isEarlierEnd }) ? endedBeforeLoss : stored;
   }
 

@@ -6,22 +6,20 @@ import { memberSlotOf } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
+import type { Aftermath } from './aftermath.ts';
 import type { Findings } from './findings.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 /** What a run's world was like. */
 export interface Circumstances {
-  /** Something happened that may keep a task from ever answering. */
-  readonly mayLose: boolean;
-  /** Messages go through an outbox, and a failure may have kept their sender from knowing that they arrived. */
-  readonly mayResend: boolean;
+  readonly aftermath: Aftermath;
+  /** Messages go through an outbox, so a failure may keep their sender from knowing that they arrived. */
+  readonly hasOutbox: boolean;
   /** Times that Redis lost data of the run before it was over. */
   readonly losses: number;
   readonly latencyMs: number;
   /** When calls began whose answer took up to eight seconds; virtual time. */
   readonly slowCallsAtMs: readonly number[];
-  /** Operators crash at chosen calls, which is no fault that the world notes. */
-  readonly mayCrash: boolean;
   /** When the last TaskQueue was created; virtual time. */
   readonly queuesKnownAtMs: number;
   /** All Workflows of the world. */

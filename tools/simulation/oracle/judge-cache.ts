@@ -1,5 +1,6 @@
 import { memberSlotOf, slotOf } from '#core/workflow/state/layout.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
+import { hindering } from './aftermath.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import { keyOf, type ExpectedCall, type Reference } from './expectation.ts';
 import { wire } from './judge-arguments.ts';
@@ -38,9 +39,10 @@ export function isHit(ended: EndedRun, { step, member }: Pick<Sent, 'step' | 'me
   return slot.cached === true || !workflow.executions.some(isOwn);
 }
 
-function judgeMarked(ended: EndedRun, { step, member }: ExpectedCall): void {
+function judgeMarked(ended: EndedRun, call: ExpectedCall): void {
+  const { step, member } = call;
   const why = (): string => `${keyOf(step, member)} was taken from the cache and does not say so`;
-  const allowed = { CacheAfterFault: ended.mayCrash || ended.cases.some(isDisturbed) };
+  const allowed = { CacheAfterFault: wasDisturbed(ended, call) };
   ended.findings.hold('P4', slotAt(ended, step, member)?.cached === true, why, allowed);
 }
 
@@ -55,7 +57,8 @@ export function judgeCache(ended: EndedRun, { calls }: Reference): void {
   for (const sent of ended.workflow.sent) judgeMiss(ended, sent);
 }
 
-function judgeHit({ workflow, stored, cases, findings, losses, mayCrash }: EndedRun, call: ExpectedCall): void {
+function judgeHit(ended: EndedRun, call: ExpectedCall): void {
+  const { workflow, stored, cases, findings, losses } = ended;
   const { step, member, task, args, kwargs, items = [] } = call;
   const name = `${task} (${keyOf(step, member)})`;
   const ttlMs = workflow.noCache ? undefined : cacheMsOf(workflow, step);
@@ -73,11 +76,12 @@ function judgeHit({ workflow, stored, cases, findings, losses, mayCrash }: Ended
   const sinceMs = (workflow.endedAtMs.get(at) ?? 0) - (ttlMs ?? 0) - slackMs;
   const isFresh = sources.length === 0 || sources.some((each) => (recordedAtMs(each) ?? Infinity) >= sinceMs);
   findings.hold('P4', isFresh, () => `${name} was taken from an entry that had expired`, {
-    CacheAfterFault: mayCrash || cases.some(isDisturbed),
+    CacheAfterFault: wasDisturbed(ended, call) || sources.some((each) => wasEntryDisturbed(ended, each)),
   });
 }
 
-function judgeMiss({ workflow, cases, findings, mayCrash }: EndedRun, sent: Sent): void {
+function judgeMiss(ended: EndedRun, sent: Sent): void {
+  const { workflow, cases, findings } = ended;
   const ttlMs = cacheMsOf(workflow, sent.step);
   const own = ttlMs === undefined ? undefined : workflow.executions.find((each) => isSameAttempt(each, sent));
   if (own === undefined || ttlMs === undefined) return;
@@ -89,7 +93,9 @@ function judgeMiss({ workflow, cases, findings, mayCrash }: EndedRun, sent: Sent
   });
   const why = (): string =>
     `${own.task} (${keyOf(sent.step, sent.member)}) was sent after an equal call of ${earlier?.of.key}`;
-  findings.hold('P3', earlier === undefined, why, { CacheAfterFault: mayCrash || cases.some(isDisturbed) });
+  findings.hold('P3', earlier === undefined, why, {
+    CacheAfterFault: sent.isHindered || (earlier !== undefined && wasEntryDisturbed(ended, earlier, sent.atMs)),
+  });
 }
 
 type Message = readonly [of: WorkflowCase, sent: Sent];
@@ -104,8 +110,18 @@ export function mayWaitFor(waiting: Message, other: Message): boolean {
   return one === undefined || another === undefined || callText(one) === callText(another);
 }
 
-function isDisturbed({ losses, sent }: WorkflowCase): boolean {
-  return losses > 0 || sent.some(({ isHindered }) => isHindered);
+/** A fault is an excuse at some moment between the first message of a call, if it has one, and its recorded end. */
+function wasDisturbed({ workflow, stored, aftermath }: EndedRun, { step, member }: ExpectedCall): boolean {
+  const endedAtMs = workflow.endedAtMs.get(slotOf(workflow.plan, stored.maps, step, member)) ?? Infinity;
+  const sent = workflow.sent.find((each) => each.step === step && each.member === member);
+  return aftermath.touches(hindering, Math.min(sent?.atMs ?? Infinity, endedAtMs), endedAtMs);
+}
+
+/** The entry of this success may have been written late or not at all, or Redis has lost data since. */
+function wasEntryDisturbed({ aftermath }: EndedRun, source: Source, untilMs = Infinity): boolean {
+  const atMs = recordedAtMs(source);
+  if (atMs === undefined) return false;
+  return aftermath.touches(hindering, atMs, atMs) || source.of.lossesAtMs.some((each) => each > atMs && each < untilMs);
 }
 
 /** When this very success was recorded, if the record tells. */

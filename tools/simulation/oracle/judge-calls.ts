@@ -33,11 +33,11 @@ function judgeRan({ isCertain, isNever = false, task, step, member }: ExpectedCa
   if (isNever && hasRun) throw new Violation('P5', `${name} ran with what is no list of arguments`);
 }
 
-function judgeSentOnce({ workflow, findings, losses, mayResend }: EndedRun): void {
+function judgeSentOnce({ workflow, findings, losses, hasOutbox }: EndedRun): void {
   const sent = new Set<string>();
-  for (const { step, member, round, attempt } of workflow.sent) {
+  for (const { step, member, round, attempt, isHindered } of workflow.sent) {
     const key = `${keyOf(step, member)}.${attempt} of round ${round}`;
-    const allowed = { SentAgainAfterLoss: losses > 0, SentAgainFromOutbox: mayResend };
+    const allowed = { SentAgainAfterLoss: losses > 0, SentAgainFromOutbox: hasOutbox && isHindered };
     findings.hold('P3', !sent.has(key), () => `attempt ${key} was sent twice`, allowed);
     sent.add(key);
   }

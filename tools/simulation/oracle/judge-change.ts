@@ -2,8 +2,8 @@ import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts'
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { isInFlight, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
 import { epochMs } from '../kernel/timeline.ts';
+import { hindering, type Aftermath } from './aftermath.ts';
 import type { Findings } from './findings.ts';
-import { hindering } from './hindering-faults.ts';
 import { judgeGivenUp, judgeMapParallel } from './judge-bounds.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
@@ -15,8 +15,7 @@ export interface JudgedChange {
   readonly after: StoredRun;
   readonly nowMs: number;
   readonly latencyMs: number;
-  /** Whether a fault of these kinds has struck so far. */
-  readonly hasStruck: (kinds: RegExp) => boolean;
+  readonly aftermath: Aftermath;
   /** Since when the engine that makes it has known that nothing is to be sent; undefined while that is not so. */
   readonly suspendedAtMs: number | undefined;
 }
@@ -33,7 +32,7 @@ export function judgeChange(change: JudgedChange, findings: Findings): void {
 }
 
 function judgeDone(
-  { workflow: { doneBeforeLoss, retryFailed }, request, hasStruck }: JudgedChange,
+  { workflow: { doneBeforeLoss, retryFailed, wasRestoredAmongLeaders }, request }: JudgedChange,
   findings: Findings,
 ): void {
   if (doneBeforeLoss.size === 0) return;
@@ -44,7 +43,7 @@ function judgeDone(
     () => `step ${again?.at} was sent again, though status showed that it had succeeded`,
     {
       NewRound: retryFailed > 0,
-      RestoredTwice: hasStruck(/^TwoLeaders/),
+      RestoredTwice: wasRestoredAmongLeaders,
     },
   );
 }
@@ -78,7 +77,7 @@ function judgeSuspended({ request, before, suspendedAtMs, nowMs, latencyMs }: Ju
 }
 
 function judgeDeadline(
-  { workflow, request, before, nowMs, latencyMs, hasStruck }: JudgedChange,
+  { workflow, request, before, nowMs, latencyMs, aftermath }: JudgedChange,
   findings: Findings,
 ): void {
   // The simulated user takes the deadline away when asking for another round.
@@ -92,5 +91,5 @@ function judgeDeadline(
     );
   if (before.head.cancelled !== '' || request.publishes.every(({ isCleanUp }) => isCleanUp)) return;
   const why = (): string => `a task was sent ${lateMs.toFixed(1)} ms after the deadline`;
-  findings.hold('P32', lateMs <= 100 + 20 * latencyMs, why, { LateAfterFault: hasStruck(hindering) });
+  findings.hold('P32', lateMs <= 100 + 20 * latencyMs, why, { LateAfterFault: aftermath.lasts(hindering) });
 }

@@ -70,6 +70,10 @@ export function shownState(stored: EndedRun['stored'], root: string | undefined)
 /** How a task fails whose message, worker or result is gone. */
 const lostAs = ['WorkerLost', 'NoResult', 'ResultLost'];
 
+/** Faults after which a task may never answer, though it ran. */
+const losing =
+  /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|Redis|RequestLost|AnswerLost|Slow)/;
+
 /** Where a member stands in the record, and what its body did. */
 interface Recorded {
   readonly name: string;
@@ -78,6 +82,8 @@ interface Recorded {
   readonly bodies: readonly Execution[];
   /** Failures that the engine may establish by itself. */
   readonly engines: readonly string[] | 'Any';
+  /** Such a fault struck between the last message of the task and its end. */
+  readonly mayBeLost: () => boolean;
   readonly ended: EndedRun;
 }
 
@@ -90,12 +96,17 @@ function recordedEnd(
   const slot = slotAt(ended, step, member);
   if (slot === undefined) return unknownEnd;
   const { path, kind } = workflow.plan.steps[step]!;
+  const at = slotOf(workflow.plan, stored.maps, step, member);
+  const sentAtMs = (): number =>
+    workflow.sent.findLast((each) => each.step === step && each.member === member)?.atMs ?? 0;
   return endOf({
     name: `${path}${member > 0 ? ` of item ${member}` : ''}`,
     slot,
-    kept: stored.kept.get(slotOf(workflow.plan, stored.maps, step, member)) as JsonText | undefined,
+    kept: stored.kept.get(at) as JsonText | undefined,
     bodies: bodiesOf(ended, { step, member }),
     engines: kind === 'Task' ? enginesOf(workflow, step, isNever) : 'Any',
+    mayBeLost: () =>
+      ended.aftermath.touches(losing, sentAtMs(), stored.head.round > 0 ? undefined : workflow.endedAtMs.get(at)),
     ended,
   });
 }
@@ -145,7 +156,7 @@ function successText({ name, slot, kept, bodies }: Recorded): string {
 }
 
 /** A failure counts from the newest attempt only. */
-function failureText({ name, slot, kept, bodies, engines, ended }: Recorded): string {
+function failureText({ name, slot, kept, bodies, engines, mayBeLost, ended }: Recorded): string {
   const { exc } = decodeFailure(kept);
   const isOwn = bodies.some((each) => each.attempt === slot.attempt && !each.succeeded && each.text === exc);
   const isEngines = (types: Recorded['engines']): boolean =>
@@ -154,7 +165,7 @@ function failureText({ name, slot, kept, bodies, engines, ended }: Recorded): st
   const why = (): string => `${name} is recorded as ${slot.state} and never failed so: ${exc}`;
   ended.findings.hold('P2', isOwn || isEngines(engines), why, {
     FailureForgotten: ended.losses > 0 && kept === undefined,
-    LostAttempt: (ended.mayLose || ended.losses > 0) && isEngines(lostAs),
+    LostAttempt: isEngines(lostAs) && (ended.losses > 0 || mayBeLost()),
   });
   return exc;
 }

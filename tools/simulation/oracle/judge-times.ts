@@ -4,6 +4,7 @@ import { slotOf } from '#core/workflow/state/layout.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import type { Task } from '../canvas/canvas.ts';
 import { epochMs } from '../kernel/timeline.ts';
+import { hindering } from './aftermath.ts';
 import type { Allowed } from './allowances.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import { keyOf, type ExpectedCall, type Reference } from './expectation.ts';
@@ -23,6 +24,8 @@ const longestCallMs = 10_000;
 interface Due {
   readonly fromMs: number;
   readonly toMs: number;
+  /** When a first attempt began to wait for its time. */
+  readonly setAtMs?: number;
 }
 
 /** Nothing is sent or given up before its time (P15). Nothing is sent late, or left for a worker after its time (P32). */
@@ -43,8 +46,15 @@ function judgeSent(ended: EndedRun, reference: Reference, sent: Sent): void {
   const isLate = sent.atMs > due.toMs + lateMs(ended);
   ended.findings.hold('P32', !isLate, () => `${what()} and was due at ${textOf(due.toMs)}`, {
     ...(isLate ? reasonsToHoldBack(ended, sent, lateMs(ended)) : {}),
-    LateAfterFault: sent.isHindered || ended.mayCrash,
+    LateAfterFault: sent.isHindered || (isLate && sent.atMs <= due.toMs + lateMs(ended) + setLateByMs(ended, due)),
   });
+}
+
+/** A `countdown` begins when the operator gets to its task. If a fault delays that, it ends so much later. */
+function setLateByMs(ended: EndedRun, { setAtMs }: Due): number {
+  if (setAtMs === undefined) return 0;
+  const latestMs = setAtMs + lateMs(ended);
+  return ended.aftermath.overAtMs(hindering, latestMs) - latestMs;
 }
 
 /** Times are kept in ticks, and decided upon a moment before they are written, or seconds if a call between is slow. */
@@ -95,7 +105,7 @@ function judgeClaim(ended: EndedRun, reference: Reference, claim: Sent): void {
     if (limit === undefined || (sent?.atMs ?? 0) > limit.toMs) continue;
     const why = (): string =>
       `${nameOf(claim)} was left in its queue until ${textOf(claim.atMs)}, after ${textOf(limit.toMs)}`;
-    const allowed: Allowed<'P32'> = { LateAfterFault: claim.isHindered || ended.mayCrash };
+    const allowed: Allowed<'P32'> = { LateAfterFault: claim.isHindered };
     ended.findings.hold('P32', claim.atMs <= limit.toMs + lateMs(ended), why, allowed);
   }
 }
@@ -140,7 +150,9 @@ function firstDue(
   );
   const lastMs = Math.max(lastEndMs(ended, reference, after), ...turnsMs);
   const dueMs = Math.max(lastMs + countdownMs, etaMs);
-  return dueMs === Infinity || mayFollowStop ? undefined : { fromMs: dueMs, toMs: dueMs };
+  return dueMs === Infinity || mayFollowStop
+    ? undefined
+    : { fromMs: dueMs, toMs: dueMs, ...(countdownMs > 0 ? { setAtMs: lastMs } : {}) };
 }
 
 /** When the last of these calls ended. Infinity if the record does not tell. */
@@ -176,7 +188,8 @@ function nameOf({ step, member, attempt }: Attempt): string {
   return `attempt ${attempt} of ${keyOf(step, member)}`;
 }
 
-function lateMs({ latencyMs }: EndedRun): number {
+/** How long after its cause something may happen. */
+export function lateMs({ latencyMs }: Pick<EndedRun, 'latencyMs'>): number {
   return mostLateMs + mostCalls * latencyMs;
 }
 

@@ -22,10 +22,10 @@ const disturbing =
   /^(Operator|TwoLeaders|Api|Redis|RunLost|ValuesLost|OutboxLost|Broker|Secret|RequestLost|AnswerLost|Slow|Watch|SubscriberCut|ClockSkew|PoolHomeless)/;
 
 /** The API server is written to seldom, and people are told little: never one event for each task. */
-export function judgeWrites(key: string, writes: WritesOf, { faults, swarm, oracle }: Surroundings): void {
-  const { createdAtMs, endedAtMs, statuses, events, wishes, stuckPools } = writes;
+export function judgeWrites(key: string, writes: WritesOf, { swarm, oracle }: Surroundings): void {
+  const { createdAtMs, endedAtMs, writtenAtMs, statuses, events, wishes, stuckPools } = writes;
   if (endedAtMs === undefined) return;
-  const disturbances = faults.struck.filter((fault) => disturbing.test(fault.key)).length;
+  const disturbances = oracle.aftermath.count(disturbing, createdAtMs, writtenAtMs);
   const dueEvents = mostEvents + wishes * perWish.events;
   const why = (): string => `${key}: ${events} events were written, and ${dueEvents} at most are worth telling`;
   oracle.findings.hold('P11', events <= dueEvents, why, {
@@ -39,7 +39,8 @@ export function judgeWrites(key: string, writes: WritesOf, { faults, swarm, orac
   const ofReports = swarm.reports === true ? Math.ceil(tookMs / (limits.reportSeconds * 1_000)) : 0;
   const due = usual(tookMs) + ofReports + mostEvents + wishes * ofWish;
   // A second leader takes over each such round anew, and may write its status once more.
-  const more = disturbances * perDisturbance.writes + (faults.hasStruck(/^TwoLeaders/) ? wishes : 0);
+  const hadTwoLeaders = oracle.aftermath.touches(/^TwoLeaders/, createdAtMs, writtenAtMs);
+  const more = disturbances * perDisturbance.writes + (hadTwoLeaders ? wishes : 0);
   const found = (): string =>
     `${key}: ${statuses} statuses and ${events} events in ${Math.round(tookMs)} ms; ${due} writes at most are due`;
   const all = statuses + events;

@@ -2,10 +2,10 @@ import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { rulesText } from '#core/traffic/traffic-rules.ts';
 import type { QueueLimits } from '../pools/queue-limits.ts';
 import type { Surroundings } from '../surroundings.ts';
+import { anyFault } from './aftermath.ts';
 
-/** Workers know new limits within this time, or when every operator may be expected to have heard of them. */
+/** Workers know new limits within this time, unless something fails. */
 const knownWithinMs = 2_000;
-const knownAtLastMs = 200_000;
 /** Tasks that were not taken in time may begin together, as many as belong to this time. */
 const togetherMs = 100;
 /** Pods are started for tasks that may begin so soon. */
@@ -61,7 +61,7 @@ export class LimitJudge {
     if (stored !== this.#takenUnder) this.#ahead = 0;
     this.#takenUnder = stored;
     // After a failure operators may hear of new limits late.
-    const limits = this.#limitsSince(knownWithinMs, this.#isStored);
+    const limits = this.#limitsSince(this.#world.timeline.nowMs - knownWithinMs, this.#isStored);
     const older = this.#limitsOfLate(this.#isStored);
     const atWorkers = broker.data.broker.heldUnder('').filter(({ queue }) => queue === this.#queue).length;
     const mayTake = ({ paused, maxInFlight }: Limits): boolean => !paused && atWorkers <= maxInFlight;
@@ -100,11 +100,10 @@ export class LimitJudge {
 
   /** Those that workers may take for the ones that hold. Once they can read the newest, they keep no others. */
   #limitsOfLate(isStored: boolean): readonly Limits[] {
-    return this.#limitsSince(this.#world.faults.hasStruck() ? knownAtLastMs : knownWithinMs, isStored);
+    return this.#limitsSince(this.#world.oracle.aftermath.heardUpToMs(anyFault, knownWithinMs), isStored);
   }
 
-  #limitsSince(agoMs: number, isStored: boolean): readonly Limits[] {
-    const sinceMs = this.#world.timeline.nowMs - agoMs;
+  #limitsSince(sinceMs: number, isStored: boolean): readonly Limits[] {
     const next = this.#changes.findIndex(({ atMs }) => atMs > sinceMs);
     const ofLate = isStored || next === -1 ? this.#changes.slice(-1) : this.#changes.slice(next - 1);
     return ofLate.map(({ limits }) => limits);

@@ -3,7 +3,7 @@ import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
-import { hasEnded, readSlot, slotBytes, slotStateAt, type Slot } from '#core/workflow/state/slots.ts';
+import { hasEnded, isInFlight, readSlot, slotBytes, slotStateAt, type Slot } from '#core/workflow/state/slots.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';
@@ -13,15 +13,17 @@ import type { EventNote } from '#io/kube/event-recorder.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 import type { StoreWitness } from '../servers/redis-ports.ts';
 import { canary } from '../canvas/random-canvas.ts';
+import type { Spell } from '../kernel/faults.ts';
 import { everyQueue, retryQueue } from '../queues.ts';
+import { Aftermath, anyFault, hindering } from './aftermath.ts';
 import type { Allowed } from './allowances.ts';
 import { ApiWrites } from './api-writes.ts';
 import { Coverage, escalated, lostAttempt } from './coverage.ts';
 import { stageOf } from './ended-run.ts';
 import { Findings } from './findings.ts';
-import { hindering } from './hindering-faults.ts';
 import { judgeChange } from './judge-change.ts';
 import type { PromiseName } from './promises.ts';
+import { ResultJudge } from './result-judge.ts';
 import { same, Violation } from './violation.ts';
 import { TurnJudge } from './turn-judge.ts';
 import { mostWaiting, type WindowCircumstances } from './window-size.ts';
@@ -37,8 +39,8 @@ interface Runs {
 export interface OracleSurroundings {
   /** Virtual time. */
   readonly nowMs: () => number;
-  /** Whether a fault of these kinds has struck so far. Default: of any kind. */
-  readonly hasStruck: (kinds?: RegExp) => boolean;
+  /** When faults act. The list grows while the world runs. */
+  readonly spells: readonly Spell[];
   /** Of every connection. */
   readonly latencyMs: number;
 }
@@ -56,6 +58,7 @@ const statusBytes = 64 * 1024;
 export class Oracle implements StoreWitness {
   readonly coverage = new Coverage();
   readonly findings = new Findings();
+  readonly aftermath: Aftermath;
   readonly writes = new ApiWrites();
   readonly cases: WorkflowCase[] = [];
   /** The first promise that was broken. */
@@ -78,11 +81,14 @@ export class Oracle implements StoreWitness {
   /** By operator and run: since when it knows that nothing is to be sent. */
   readonly #suspended = new Map<string, number>();
   readonly #turns = everyQueue.map((queue) => new TurnJudge(queue, this));
+  readonly #results: ResultJudge;
   readonly #surroundings: OracleSurroundings;
   #changes = 0;
 
   constructor(surroundings: OracleSurroundings) {
     this.#surroundings = surroundings;
+    this.aftermath = new Aftermath(surroundings.spells, surroundings.nowMs);
+    this.#results = new ResultJudge({ ...surroundings, aftermath: this.aftermath, findings: this.findings });
   }
 
   add(workflow: WorkflowCase): void {
@@ -98,7 +104,7 @@ export class Oracle implements StoreWitness {
   }
 
   runLostData(uid: string): void {
-    this.cases.find((each) => each.uid === uid)?.noteLoss();
+    this.cases.find((each) => each.uid === uid)?.noteLoss(this.#surroundings.nowMs());
   }
 
   caseOf(run48: string): WorkflowCase | undefined {
@@ -126,6 +132,7 @@ export class Oracle implements StoreWitness {
     // A second leader replaces what the first has written back, and with it all that was computed again since.
     if (found.lossesWhenRestored === found.losses) found.sentBeforeReplaced = found.sent.length;
     found.lossesWhenRestored = found.losses;
+    found.wasRestoredAmongLeaders ||= this.aftermath.lasts(/^TwoLeaders/);
     if (after !== undefined) found.restored.push({ ...after, slots: after.slots.slice() });
     found.stored = after;
     for (const [at, text] of kept) if (typeof text === 'string') found.keptEver.set(at, text);
@@ -158,6 +165,10 @@ export class Oracle implements StoreWitness {
     }
   }
 
+  resultStored(id: string, text: string): void {
+    this.#results.stored(id, text, (run48) => this.caseOf(run48));
+  }
+
   /** An engine heard what a Workflow asks of its run. */
   observed(operator: string, { uid, suspended }: { readonly uid: string; readonly suspended: boolean }): void {
     const key = `${operator}/${uid}`;
@@ -182,10 +193,10 @@ export class Oracle implements StoreWitness {
   }
 
   #sentOf({ run48, step, member, round, attempt }: TaskIdFields, queue: string): Sent {
-    const { nowMs, hasStruck } = this.#surroundings;
+    const { nowMs } = this.#surroundings;
     const losses = this.caseOf(run48)?.losses ?? 0;
     const place = { step, member, round, attempt, queue };
-    return { ...place, losses, change: this.#changes, atMs: nowMs(), isHindered: hasStruck(hindering) };
+    return { ...place, losses, change: this.#changes, atMs: nowMs(), isHindered: this.aftermath.lasts(hindering) };
   }
 
   /** A message reached a queue; `byScript`: in the same breath in which it was recorded. */
@@ -212,10 +223,10 @@ export class Oracle implements StoreWitness {
     const { stored, plan, endedAtMs } = workflow;
     if (stored === undefined || stored.head.round !== round) return;
     const at = slotOf(plan, stored.maps, step, member);
-    const { nowMs, latencyMs, hasStruck } = this.#surroundings;
+    const { nowMs, latencyMs } = this.#surroundings;
     const afterMs = nowMs() - (hasEnded(slotStateAt(stored.slots, at)) ? (endedAtMs.get(at) ?? Infinity) : Infinity);
     const why = (): string => `${step}/${member} reached its queue ${afterMs.toFixed(1)} ms after it had ended`;
-    this.hold('P6', afterMs <= 2 * latencyMs, why, { WithdrawnTooLate: hasStruck(/^(?!BrokerAway)/) });
+    this.hold('P6', afterMs <= 2 * latencyMs, why, { WithdrawnTooLate: this.aftermath.lasts(/^(?!BrokerAway)/) });
   }
 
   /** So many messages wait in a queue, operators may know of so many slots for it, and not of so many hand-backs. */
@@ -224,7 +235,7 @@ export class Oracle implements StoreWitness {
     count: number,
     { slots, handedBack }: Pick<WindowCircumstances, 'slots' | 'handedBack'>,
   ): void {
-    const { nowMs, hasStruck } = this.#surroundings;
+    const { nowMs } = this.#surroundings;
     const runs = this.cases.length;
     const sinceMs = nowMs() - paceMs;
     const takenAtMs = this.#takenAtMs.get(queue) ?? [];
@@ -234,7 +245,7 @@ export class Oracle implements StoreWitness {
       HandedBack: count > most && count <= most + handedBack,
       // What is deleted takes up no room any more, and is taken back a moment later.
       DeletedMessages: this.cases.some(({ deletedAtMs }) => deletedAtMs > sinceMs),
-      UnevenAfterFault: hasStruck(),
+      UnevenAfterFault: this.aftermath.lasts(anyFault),
     });
   }
 
@@ -288,11 +299,12 @@ export class Oracle implements StoreWitness {
   #judgeOf(workflow: WorkflowCase, { number, client, request }: Change, { before, after }: Runs): void {
     workflow.stored = after;
     workflow.noteKept(request);
-    const { nowMs, hasStruck, latencyMs } = this.#surroundings;
+    const { nowMs, latencyMs } = this.#surroundings;
     const suspendedAtMs = this.#suspended.get(`${client}/${workflow.uid}`);
     const change = { workflow, request, after, nowMs: nowMs(), latencyMs };
-    judgeChange({ ...change, before, suspendedAtMs, hasStruck }, this.findings);
-    for (const turns of this.#turns) turns.took({ ...change, isCalm: !hasStruck() });
+    judgeChange({ ...change, before, suspendedAtMs, aftermath: this.aftermath }, this.findings);
+    const isCalm = !this.aftermath.lasts(anyFault);
+    for (const turns of this.#turns) turns.took({ ...change, isCalm });
     if (!before.ledger.has(retryQueue) && after.ledger.has(retryQueue)) this.coverage.add(escalated, 'Held back');
     // A new round begins with slots of its own.
     if (request.newRound === undefined) this.#judgeSlots({ workflow, number }, before, after);
@@ -330,8 +342,11 @@ export class Oracle implements StoreWitness {
     }
   }
 
-  #noteAttempt({ again, stored }: WorkflowCase, at: number, [was, is]: readonly [Slot, Slot]): void {
+  #noteAttempt(workflow: WorkflowCase, at: number, [was, is]: readonly [Slot, Slot]): void {
+    const { again, stored } = workflow;
     if (is.attempt < was.attempt) throw new Violation('P3', `step ${at}: its attempt went down`);
+    if (isInFlight(was.state) && (hasEnded(is.state) || is.attempt > was.attempt))
+      this.#results.recorded(workflow, attemptKey(stored!.head.round, at, was.attempt));
     if (is.attempt === was.attempt) return;
     const isLost = is.lost > was.lost;
     if (isLost) this.coverage.add(was.state, lostAttempt);

@@ -7,9 +7,9 @@ import { poolName } from '../pools/pool-objects.ts';
 import type { PoolSwarm } from '../pools/pool-swarm.ts';
 import type { LimitJudge } from './limit-judge.ts';
 import type { Surroundings } from '../surroundings.ts';
+import { anyFault, hindering } from './aftermath.ts';
 import { AheadJudge } from './ahead-judge.ts';
 import type { Allowed } from './allowances.ts';
-import { hindering } from './hindering-faults.ts';
 import type { PromiseName } from './promises.ts';
 
 type Bounds = Pick<PoolSwarm, 'minReplicas' | 'maxReplicas'>;
@@ -144,7 +144,7 @@ export class PoolJudge {
     const isKept = claimedAfterMs <= pausedWithinMs + 2 * this.#swarm.pollEveryMs;
     this.#hold('P29', isKept, () => `a pod took a task ${claimedAfterMs} ms after the pool was paused`, {
       OldWorkers: !this.#swarm.canRest,
-      LateAfterFault: this.#world.faults.hasStruck(delayingPause),
+      LateAfterFault: this.#world.oracle.aftermath.lasts(delayingPause),
     });
   }
 
@@ -161,7 +161,7 @@ export class PoolJudge {
     this.#hold('P7', busy === 0, () => `${name} was asked to go with ${busy} tasks, since fewer pods are wanted`, {
       PoolEdited: this.#hasNewBounds(),
       OldWorkers: !this.#swarm.canRest,
-      BusyPodAfterFault: this.#world.faults.hasStruck(stalling),
+      BusyPodAfterFault: this.#world.oracle.aftermath.lasts(stalling),
     });
   }
 
@@ -237,7 +237,7 @@ export class PoolJudge {
 
   /** Some operator may take it to be paused. */
   get #mayBePaused(): boolean {
-    return this.#pausedAtMs !== Infinity || this.#resumedAtMs > this.#nowMs - this.#boundsMs;
+    return this.#pausedAtMs !== Infinity || this.#resumedAtMs > this.#heardUpToMs;
   }
 
   #judgeReplicas({ replicas: is }: { readonly replicas: number }): void {
@@ -257,12 +257,12 @@ export class PoolJudge {
 
   /** The pods that some operator may have for expected work. */
   get #podsAhead(): number {
-    return this.#ahead.podsWithin(this.#boundsMs);
+    return this.#ahead.podsSince(this.#heardUpToMs);
   }
 
   get #excusesOfGuesses(): Allowed<'P28'> {
     const isEdited = this.#generation > 1;
-    return { PoolEdited: isEdited, UnevenAfterFault: this.#world.faults.hasStruck() };
+    return { PoolEdited: isEdited };
   }
 
   #judgeKnowledge(was: number, is: number): void {
@@ -299,7 +299,7 @@ export class PoolJudge {
     this.#hold('P28', is <= Math.max(was, most) + this.#podsAhead, why, {
       PodForUnknownTask: is === 1 && this.#readsOfLate.some(({ isAsked }) => isAsked),
       PoolEdited: this.#hasNewBounds(),
-      UnevenAfterFault: this.#world.faults.hasStruck(),
+      UnevenAfterFault: this.#world.oracle.aftermath.lasts(anyFault),
     });
   }
 
@@ -332,12 +332,12 @@ export class PoolJudge {
 
   /** Bounds hold until every operator may be expected to know the next. */
   get #boundsOfLate(): readonly Bounds[] {
-    const since = this.#nowMs - this.#boundsMs;
+    const since = this.#heardUpToMs;
     return this.#bounds.filter((_, at) => (this.#bounds[at + 1]?.atMs ?? Infinity) > since).map(({ bounds }) => bounds);
   }
 
   #hasNewBounds(): boolean {
-    return this.#bounds.length > 1 && this.#bounds.at(-1)!.atMs > this.#nowMs - this.#boundsMs;
+    return this.#bounds.length > 1 && this.#bounds.at(-1)!.atMs > this.#heardUpToMs;
   }
 
   /** Pods that were wanted are kept for the delay, whoever leads. */
@@ -391,12 +391,9 @@ export class PoolJudge {
     this.#hold('P14', ageMs <= freshMs, why, allowed);
   }
 
-  /**
-   * How long an operator may take old bounds for those that hold: a watch that fell silent is noticed after 90 s. And pods
-   * go only after it was read that they take nothing more.
-   */
-  get #boundsMs(): number {
-    return this.#world.faults.hasStruck() ? 200_000 : 1_000 + 2 * this.#swarm.pollEveryMs;
+  /** Operators have acted on all edits up to this moment. Pods go only after it was read that they take nothing more. */
+  get #heardUpToMs(): number {
+    return this.#world.oracle.aftermath.heardUpToMs(anyFault, 1_000 + 2 * this.#swarm.pollEveryMs);
   }
 
   #hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {

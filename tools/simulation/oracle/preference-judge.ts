@@ -1,5 +1,6 @@
 import type { PoolSwarm } from '../pools/pool-swarm.ts';
 import type { Surroundings } from '../surroundings.ts';
+import { anyFault } from './aftermath.ts';
 import type { PoolJudge } from './pool-judge.ts';
 
 /** P30: the pool that comes second gets pods only for what is too much for the first. */
@@ -35,7 +36,7 @@ export class PreferenceJudge {
     this.#world.oracle.hold('P30', !isSecond || tasks > most, () => `${name} went from ${was} to ${is} pods, ${why}`, {
       // Its author may have asked for pods, or for fewer of the first pool.
       PoolEdited: edits > 0 || pause !== undefined,
-      UnevenAfterFault: this.#world.faults.hasStruck(),
+      UnevenAfterFault: this.#world.oracle.aftermath.lasts(anyFault),
     });
   }
 }

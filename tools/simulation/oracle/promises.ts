@@ -42,6 +42,7 @@ export const leastChecked = {
   P36: 2,
   P37: 4,
   P38: 1.9,
+  P39: 20,
 } as const;
 
 export type PromiseName = keyof typeof leastChecked;

@@ -1,7 +1,7 @@
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { hindering } from './hindering-faults.ts';
+import { hindering } from './aftermath.ts';
 import type { WorkflowCase } from './workflow-case.ts';
 
 /** From when it is due until it stands at the API server. */
@@ -32,10 +32,10 @@ export class ReportJudge {
   }
 
   #judge({ key }: WorkflowCase, sinceMs: number): void {
-    const { oracle, faults, timeline } = this.#world;
+    const { oracle, timeline } = this.#world;
     const isKept = timeline.nowMs - sinceMs <= limits.reportSeconds * 1_000 + writtenMs;
     const why = (): string => `${key}: what its tasks told at ${sinceMs} ms is not shown yet`;
-    oracle.hold('P22', isKept, why, { LateAfterFault: faults.hasStruck(hindering) });
+    oracle.hold('P22', isKept, why, { LateAfterFault: oracle.aftermath.lasts(hindering) });
   }
 
   /** Of handlers only their state is shown. */

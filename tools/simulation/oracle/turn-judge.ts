@@ -15,7 +15,7 @@ export interface TurnTaken {
   readonly after: StoredRun;
   readonly nowMs: number;
   readonly latencyMs: number;
-  /** Nothing was broken so far. */
+  /** No fault is an excuse now. */
   readonly isCalm: boolean;
 }
 
@@ -55,6 +55,7 @@ export class TurnJudge {
   readonly #findings: Findings;
   readonly #waiting = new Map<string, WorkflowCase>();
   readonly #stretches = new Map<string, Stretch>();
+  #wasCalm = true;
 
   constructor(queue: string, { coverage, findings }: { readonly coverage: Coverage; readonly findings: Findings }) {
     this.#queue = queue;
@@ -64,6 +65,10 @@ export class TurnJudge {
 
   /** Throws the `Violation`. */
   took(taken: TurnTaken): void {
+    // What a run gained after a fault is not held against it once the excuse has ended.
+    if (taken.isCalm && !this.#wasCalm)
+      for (const pair of this.#stretches.keys()) this.#beginStretch(pair, taken.nowMs);
+    this.#wasCalm = taken.isCalm;
     this.#note(taken);
     if (this.#waiting.size === 0) return;
     const { workflow } = taken;
@@ -81,16 +86,15 @@ export class TurnJudge {
     }
     if (this.#waiting.has(workflow.uid)) return;
     for (const other of this.#waiting.values()) {
-      this.#stretches.set(pairOf(workflow, other), {
-        sinceMs: nowMs,
-        sent: new Map(),
-        sentAtMs: new Map(),
-        expired: new Map(),
-      });
+      this.#beginStretch(pairOf(workflow, other), nowMs);
       const isAlike = priorityOf(workflow) === priorityOf(other);
       if (isCalm) this.#coverage.add('Held back', isAlike ? 'Beside one as urgent' : 'Beside a more urgent one');
     }
     this.#waiting.set(workflow.uid, workflow);
+  }
+
+  #beginStretch(pair: string, sinceMs: number): void {
+    this.#stretches.set(pair, { sinceMs, sent: new Map(), sentAtMs: new Map(), expired: new Map() });
   }
 }
 

@@ -36,7 +36,7 @@ export class UnreadJudge {
   }
 
   #look(): void {
-    const { timeline, operators, faults, oracle } = this.#world;
+    const { timeline, operators, oracle } = this.#world;
     const { nowMs } = timeline;
     const leading = operators.filter(({ isLeading, actor }) => isLeading && actor.state === 'Alive');
     const leader = leading.length === 1 ? leading[0]!.actor.name : '';
@@ -46,6 +46,6 @@ export class UnreadJudge {
     if (leader === '' || unread < unreadMs) return;
     const shown = this.#options.shown();
     const why = (): string => `${shown} stands in a status, and nobody has read it for ${unread} ms`;
-    oracle.hold('P14', shown === '', why, { LateAfterFault: faults.hasStruck(delaying) });
+    oracle.hold('P14', shown === '', why, { LateAfterFault: oracle.aftermath.lasts(delaying) });
   }
 }

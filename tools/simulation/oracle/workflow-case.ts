@@ -54,7 +54,7 @@ export interface Sent {
   readonly lossesWhenMade?: number | undefined;
   /** Virtual time. */
   readonly atMs: number;
-  /** An operator, or a server that it needs, had failed by then. */
+  /** An operator, or a server that it needs, had failed shortly before, or still did. */
   readonly isHindered: boolean;
 }
 
@@ -114,8 +114,8 @@ export class WorkflowCase {
   storedAtEnd: StoredRun | undefined;
   /** The same when it had ended and was written back after a loss of data. */
   endedBeforeLoss: StoredRun | undefined;
-  /** Times that Redis lost data that may have been its run's. */
-  losses = 0;
+  /** When Redis lost data that may have been its run's. */
+  readonly lossesAtMs: number[] = [];
   /** The latest checkpoint in its status. */
   checkpoint: string | undefined;
   /** Slots of tasks that its status showed as succeeded when Redis lost data, and whose results nothing needs. */
@@ -124,6 +124,8 @@ export class WorkflowCase {
   wasMissed = false;
   /** `losses` when its run was last written back. */
   lossesWhenRestored: number | undefined;
+  /** Its run was written back while two operators may have led. */
+  wasRestoredAmongLeaders = false;
   /** How many of `sent` there were when its run was written back a second time after one loss. */
   sentBeforeReplaced = 0;
   /** Its run each time that it was written back. */
@@ -145,8 +147,12 @@ export class WorkflowCase {
     for (const { at, keep } of records) if (keep !== undefined) this.keptEver.set(at, keep);
   }
 
-  noteLoss(): void {
-    this.losses += 1;
+  get losses(): number {
+    return this.lossesAtMs.length;
+  }
+
+  noteLoss(atMs: number): void {
+    this.lossesAtMs.push(atMs);
     const slots = decodeCheckpoint(this.checkpoint ?? '', this.uid)?.slots ?? new Uint8Array();
     // Members of maps are left out: they begin anew when their list is computed again.
     for (const [at, step] of this.plan.steps.entries()) {

@@ -83,6 +83,11 @@ export class SimulatedCluster {
     return this.#pods.has(podUid);
   }
 
+  isRemoved(podUid: string): boolean {
+    const pod = this.#pods.get(podUid);
+    return pod !== undefined && (pod.askedAtMs !== undefined || pod.isTaken);
+  }
+
   /** What workers in these pods say of themselves. */
   leases(podUids: readonly string[]): readonly WorkerLease[] {
     const { concurrency: slots, canRest } = this.#options.swarm;
@@ -227,7 +232,7 @@ export class SimulatedCluster {
     }
     const late = faults.strike('PodStartsLate', name);
     const usualMs = this.#options.swarm.startMs * (0.5 + this.#chance.next());
-    const startMs = late === undefined ? usualMs : faults.size(late, 1_000, 40_000);
+    const startMs = late === undefined ? usualMs : faults.duration(late, 1_000, 40_000);
     this.#later(startMs, `${name} starts`, () => this.#run(pod));
     this.#planFate(pod);
   }
@@ -236,16 +241,17 @@ export class SimulatedCluster {
   #planFate(pod: SimulatedPod): void {
     const { faults } = this.#options.world;
     const evicted = faults.strike('PodEvicted', pod.name);
-    if (evicted !== undefined) this.#later(faults.size(evicted, 0, 20_000), 'a pod is evicted', () => this.#evict(pod));
+    if (evicted !== undefined)
+      this.#later(faults.duration(evicted, 0, 20_000), 'a pod is evicted', () => this.#evict(pod));
     const vanishes = faults.strike('PodVanishes', pod.name);
     if (vanishes !== undefined)
-      this.#later(faults.size(vanishes, 0, 20_000), 'a node is lost', () => this.lose(pod.uid));
+      this.#later(faults.duration(vanishes, 0, 20_000), 'a node is lost', () => this.lose(pod.uid));
     const preempted = faults.strike('PodPreempted', pod.name);
     if (preempted !== undefined)
-      this.#later(faults.size(preempted, 0, 20_000), 'a more urgent pod needs the node', () => this.#preempt(pod));
+      this.#later(faults.duration(preempted, 0, 20_000), 'a more urgent pod needs the node', () => this.#preempt(pod));
     const spot = faults.strike('SpotNodeLost', pod.name);
     if (spot !== undefined)
-      this.#later(faults.size(spot, 0, 20_000), 'a spot node is taken back', () => this.#takeSpotNode(pod, spot));
+      this.#later(faults.duration(spot, 0, 20_000), 'a spot node is taken back', () => this.#takeSpotNode(pod, spot));
   }
 
   #preempt(pod: SimulatedPod): void {
@@ -258,7 +264,8 @@ export class SimulatedCluster {
     if (!pod.isActive) return;
     this.#stop(pod, 'on a spot node that was lost');
     this.wake();
-    const noticeMs = this.#options.world.faults.size(`${fault}/notice`, 500, 30_000);
+    const { faults } = this.#options.world;
+    const noticeMs = faults.lasts(fault, faults.size(`${fault}/notice`, 500, 30_000));
     this.#later(noticeMs, 'the spot node is off', () => this.#kill(pod));
   }
 

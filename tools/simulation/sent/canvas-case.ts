@@ -17,6 +17,8 @@ export interface Pushed {
   readonly runUid: string;
   readonly round: number;
   readonly attempt: number;
+  /** Virtual time. */
+  readonly atMs: number;
 }
 
 /** One canvas that the client sent, and all that was seen of it. */

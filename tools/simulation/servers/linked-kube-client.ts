@@ -83,7 +83,9 @@ class LinkedKubeClient {
     if (faults.strike('ApiFails', site) !== undefined) return refusal(500, 'InternalError', 'etcd is away');
     const throttled = faults.strike('ApiThrottles', site);
     if (throttled !== undefined) {
-      return refusal(429, 'TooManyRequests', 'too many requests', String(faults.size(throttled, 1, 8)));
+      const seconds = faults.size(throttled, 1, 8);
+      faults.lasts(throttled, seconds * 1_000);
+      return refusal(429, 'TooManyRequests', 'too many requests', String(seconds));
     }
     if (method !== 'PATCH') return undefined;
     if (faults.strike('ApiConflict', site) !== undefined) touch(api, path, timeline.nowMs);

@@ -18,6 +18,8 @@ export interface WatchStreamOptions {
 }
 
 const bookmarkEveryMs = 60_000;
+/** A silent watch never ends by itself. It counts as a fault until the operator has to have given it up. */
+export const silenceNoticedMs = 90_000;
 
 /** One watch: lines arrive in their order, late, until it breaks. */
 export class WatchStream {
@@ -77,7 +79,7 @@ export class WatchStream {
     if (this.#isMute || this.#isOver) return;
     const { faults, client, timeline, lagMs } = this.#options;
     const late = faults.strike('WatchLag', client.name);
-    const lag = lagMs + (late === undefined ? 0 : faults.size(late, 50, 15_000));
+    const lag = lagMs + (late === undefined ? 0 : faults.duration(late, 50, 15_000));
     this.#arrivesAtMs = Math.max(timeline.nowMs + lag, this.#arrivesAtMs + 0.001);
     timeline.at(this.#arrivesAtMs, client, 'watch line', () => this.#arrive(line));
   }
@@ -88,8 +90,12 @@ export class WatchStream {
     if (this.#isMute || this.#isOver || this.#failure !== undefined) return;
     if (faults.strike('WatchCut', site) !== undefined) {
       this.#fail(new KubeError('Unreachable', 'the watch was cut'));
-    } else if (faults.strike('WatchSilent', site) !== undefined) {
+      return;
+    }
+    const silent = faults.strike('WatchSilent', site);
+    if (silent !== undefined) {
       this.#isMute = true;
+      faults.lasts(silent, silenceNoticedMs);
     } else if (faults.strike('WatchExpired', site) !== undefined) {
       this.#take(errorLine(410, 'Expired', 'too old resource version'));
     } else this.#take(line);

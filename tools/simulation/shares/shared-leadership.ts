@@ -55,9 +55,9 @@ export class SharedLeadership extends LeaseLeadership {
 
   override began(operator: SimulatedOperator): void {
     if (operator.isLeading) super.began(operator);
-    const { operators, faults, oracle } = this.#world;
+    const { operators, oracle } = this.#world;
     // Whoever deletes the Lease also deletes who has what.
-    if (faults.hasStruck(/^TwoLeaders/)) return;
+    if (oracle.aftermath.lasts(/^TwoLeaders/)) return;
     for (const each of [namespace, ...this.#division.neighbours]) {
       const names = operators.filter((one) => one.worksIn(each) && one.isCertain).map(({ actor }) => actor.name);
       oracle.hold('P9', names.length <= 1, () => `${names.join(' and ')} are each certain to lead alone in ${each}`);

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { Faults } from '../../tools/simulation/kernel/faults.ts';
+import { Aftermath, anyFault, hindering } from '../../tools/simulation/oracle/aftermath.ts';
+
+type Fault = readonly [kind: string, fromSeconds: number, forSeconds: number];
+
+/** The world at `nowSeconds`, after these faults. */
+function after(struck: readonly Fault[], nowSeconds: number): Aftermath {
+  let nowMs = 0;
+  const faults = new Faults({ seed: 1, strengths: new Map(), nowMs: () => nowMs });
+  for (const [nth, [kind, fromSeconds, forSeconds]] of struck.entries()) {
+    nowMs = fromSeconds * 1_000;
+    faults.note(`${kind}!${nth}`);
+    faults.lasts(`${kind}!${nth}`, forSeconds * 1_000);
+  }
+  return new Aftermath(faults.spells, () => nowSeconds * 1_000);
+}
+
+test.for([
+  ['RedisOutage', 45],
+  ['ApiOutage', 90],
+] as const)('%s from 10 s to 30 s is an excuse up to %i s', ([kind, lastSeconds]) => {
+  const lasts = (seconds: number): boolean => after([[kind, 10, 20]], seconds).lasts(hindering);
+  expect([9, 10, lastSeconds, lastSeconds + 0.001].map(lasts)).toEqual([false, true, true, false]);
+});
+
+test('the failure of a worker is no excuse for being late', () => {
+  expect(after([['WorkerSlow', 10, 20]], 15).lasts(hindering)).toBe(false);
+});
+
+const twoAndOne: readonly Fault[] = [
+  ['Slow', 10, 5],
+  ['Slow', 25, 0],
+  ['Slow', 100, 0],
+];
+
+test('an excuse goes on through a fault that strikes before its end, and not through a later one', () => {
+  expect([5_000, 12_000].map((fromMs) => after(twoAndOne, 200).overAtMs(anyFault, fromMs))).toEqual([5_000, 40_000]);
+});
+
+test.for([
+  [41, 8],
+  [43, 41],
+  [110, 98],
+] as const)('at %i s, news that take 2 s must have arrived if they are from before %i s', ([nowSeconds, seconds]) => {
+  const struck = twoAndOne.filter(([, fromSeconds]) => fromSeconds <= nowSeconds);
+  expect(after(struck, nowSeconds).heardUpToMs(anyFault, 2_000)).toBe(seconds * 1_000);
+});

@@ -1,0 +1,20 @@
+import { describe, expect, test } from 'vitest';
+import { families } from '../../tools/simulation/families.ts';
+import { runSeeds } from '../../tools/simulation/many-seeds.ts';
+
+const count = 24;
+
+describe.each(Object.entries(families))('the worlds of the family %s', (family, { promise, bug }) => {
+  test(`keep every promise, and a third of them check ${promise} without an excuse`, async () => {
+    const { seeds, failures, checked, faults } = await runSeeds({ from: 1, count, family });
+    expect(failures.map(({ seed, violation }) => `--family ${family} --seed ${seed}: ${violation}`)).toEqual([]);
+    expect(seeds).toBe(count);
+    expect(checked[promise]).toBeGreaterThanOrEqual(count / 3);
+    expect(faults).not.toEqual({});
+  }, 900_000);
+
+  test(`break ${promise} with the planted bug ${bug}`, async () => {
+    const { failures } = await runSeeds({ from: 1, count, family, bug, endsAtFailure: true, threads: 1 });
+    expect(failures[0]?.violation).toMatch(`${promise}: `);
+  }, 900_000);
+});

@@ -1,0 +1,54 @@
+import type { ResultStore } from '#io/results/result-store.ts';
+import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
+import { smallWorld } from './exhaustive.ts';
+import type { FaultKind } from './kernel/faults.ts';
+import type { PlantedBug } from './planted-bug.ts';
+import { looseChain } from './recovery-bugs.ts';
+import type { SeedOptions } from './seed-run.ts';
+
+/** Bugs that begin with a fault and outlast it. An excuse without an end would hide them. */
+export const aftermathBugs: Readonly<Record<string, PlantedBug>> = {
+  deafAfterReconnect: {
+    what: 'after a reconnect, the operator finds results only by its sweep',
+    within: 20,
+    options: { ...troubledAtFirst('SubscriberCut'), ports: deafAfterReconnect },
+  },
+  waryAfterFailure: {
+    what: 'once a call to Redis has failed, every change of a run waits for a second',
+    within: 20,
+    options: { ...troubledAtFirst('RequestLost'), ports: waryAfterFailure },
+  },
+};
+
+/** A chain that goes on long after the last fault. */
+function troubledAtFirst(kind: FaultKind): SeedOptions {
+  return smallWorld(looseChain(20), { strengths: new Map([[kind, 0.3]]), faultsEndMs: 4_000, taskMs: 2_000 });
+}
+
+function deafAfterReconnect(ports: RunPorts): RunPorts {
+  const hear: ResultStore['hear'] = (listener, options) => {
+    let connects = 0;
+    const heard = (id: string, text: string): void => {
+      if (connects === 1) listener.heard(id, text);
+    };
+    const missed = (): void => {
+      connects += 1;
+      listener.missed();
+    };
+    return ports.results.hear({ heard, missed }, options);
+  };
+  return { ...ports, results: { ...ports.results, hear } };
+}
+
+function waryAfterFailure(ports: RunPorts): RunPorts {
+  const { store, clock } = ports;
+  let hasFailed = false;
+  const advance: typeof store.advance = async (run, request) => {
+    if (hasFailed) await new Promise<void>((resolve) => clock.after(1_000, resolve));
+    return store.advance(run, request).catch((error: unknown) => {
+      hasFailed = true;
+      throw error;
+    });
+  };
+  return { ...ports, store: { ...store, advance } };
+}

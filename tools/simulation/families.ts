@@ -1,0 +1,73 @@
+import type { Canvas, Task } from './canvas/canvas.ts';
+import { smallWorld } from './exhaustive.ts';
+import type { FaultKind } from './kernel/faults.ts';
+import type { PromiseName } from './oracle/promises.ts';
+import { withPoolBeside, withRelease, type PoolSwarm } from './pools/pool-swarm.ts';
+import { looseChain } from './recovery-bugs.ts';
+import type { SeedOptions } from './seed-run.ts';
+import type { Swarm } from './swarm.ts';
+
+/** Worlds that are made for one promise, which worlds of all kinds seldom put to the test. */
+export interface Family {
+  readonly promise: PromiseName;
+  /** A planted bug that breaks the promise in these worlds. */
+  readonly bug: string;
+  readonly options: SeedOptions;
+}
+
+/** When a pool is put to the test. */
+const testedAtMs = 25_000;
+
+/** By name, as `npm run simulate -- --family NAME` takes it. */
+export const families: Readonly<Record<string, Family>> = {
+  newImage: { promise: 'P26', bug: 'newTasksFail', options: withPool([looseChain(3)], withLateRelease) },
+  pausedPool: { promise: 'P29', bug: 'pausedPoolWorks', options: withPool([burstOf(10)], pausedWhileBusy) },
+  twoPools: { promise: 'P30', bug: 'blindToPreference', options: withPool([burstOf(6)], besideAnother) },
+  wipedRedis: {
+    promise: 'P33',
+    bug: 'beginsAnew',
+    options: smallWorld(looseChain(8), {
+      ...{ taskMs: 6_000, faultsEndMs: 60_000, operators: 3, hasNoCheckpoints: false },
+      strengths: new Map<FaultKind, number>([
+        ['RedisWiped', 6],
+        ['RedisFailover', 3],
+        ['OperatorCrash', 6],
+        ['WatchLag', 0.3],
+      ]),
+    }),
+  },
+};
+
+/** Faults are drawn as in any world, and end early: the excuse for them is over when the pool is put to the test. */
+function withPool(canvases: readonly Canvas[], change: (pool: PoolSwarm) => PoolSwarm): SeedOptions {
+  const plain = { edits: 0, limits: undefined, pause: undefined, beside: undefined, releasesAtMs: undefined };
+  const swarm = (drawn: Swarm): Swarm => ({
+    ...drawn,
+    ...{ deletes: 0, cancels: 0, deadlines: 0, suspends: 0, faultsEndMs: 1_000, taskMs: 3_000, hasLease: false },
+    pool: drawn.pool && change({ ...drawn.pool, ...plain, weights: undefined, pollEveryMs: 1_000 }),
+  });
+  return { pools: true, canvases, swarm };
+}
+
+/** The Workflows come together with the image. */
+function withLateRelease(pool: PoolSwarm): PoolSwarm {
+  return { ...withRelease(pool), releasesAtMs: testedAtMs };
+}
+
+/** The pause comes while pods run tasks and more wait. */
+function pausedWhileBusy(pool: PoolSwarm): PoolSwarm {
+  const small = { minReplicas: 1, maxReplicas: 2, concurrency: 1, canRest: true };
+  return { ...pool, ...small, pause: { fromMs: testedAtMs + 2_000, toMs: testedAtMs + 17_000 } };
+}
+
+/** The work is too much for the preferred pool in some worlds, and not in others. */
+function besideAnother(pool: PoolSwarm): PoolSwarm {
+  return withPoolBeside({ ...pool, minReplicas: 0 }, pool.startMs === 500 ? 'Before' : 'After');
+}
+
+function burstOf(tasks: number): Canvas {
+  const alone = { link: [], linkError: [] };
+  const call = { ...alone, args: [], kwargs: '{}', immutable: false, countdownMs: testedAtMs };
+  const each: Task = { ...call, kind: 'task', task: 't1', outcomes: ['succeeds'], result: '1' };
+  return { root: { ...alone, kind: 'map', over: tasks, each }, finally: [] };
+}

@@ -1,0 +1,48 @@
+import { decodeTaskId } from '#core/base/task-id.ts';
+import { saysEnded } from '#core/celery/result-meta.ts';
+import { memberSlotOf } from '#core/workflow/state/layout.ts';
+import { hindering, type Aftermath } from './aftermath.ts';
+import type { Findings } from './findings.ts';
+import { lateMs } from './judge-times.ts';
+import { attemptKey, type WorkflowCase } from './workflow-case.ts';
+
+/** A result whose notice does not come in time is left to the sweep. */
+const delaying = new RegExp(`${hindering.source}|^(HintLost|HintLate|SubscriberCut|ResultVanishes)`);
+
+interface ResultSurroundings {
+  readonly nowMs: () => number;
+  readonly latencyMs: number;
+  readonly aftermath: Aftermath;
+  readonly findings: Findings;
+}
+
+/** P39: the operator records a result as soon as it is stored. What follows from the record is timed by P32. */
+export class ResultJudge {
+  readonly #world: ResultSurroundings;
+  /** By the UID of a run and `attemptKey`. */
+  readonly #storedAtMs = new Map<string, number>();
+
+  constructor(world: ResultSurroundings) {
+    this.#world = world;
+  }
+
+  /** Redis has stored this text under the id of a task. */
+  stored(id: string, text: string, caseOf: (run48: string) => WorkflowCase | undefined): void {
+    const fields = decodeTaskId(id);
+    const workflow = fields && caseOf(fields.run48);
+    if (fields === undefined || workflow?.stored === undefined || !saysEnded(text)) return;
+    const at = memberSlotOf(workflow.plan, workflow.stored.maps, fields) ?? -1;
+    this.#storedAtMs.set(`${workflow.uid}/${attemptKey(fields.round, at, fields.attempt)}`, this.#world.nowMs());
+  }
+
+  /** The operator has recorded that an attempt is over. Throws the `Violation`. */
+  recorded({ uid, key }: WorkflowCase, attempt: string): void {
+    const { nowMs, aftermath, findings } = this.#world;
+    const storedAtMs = this.#storedAtMs.get(`${uid}/${attempt}`);
+    if (storedAtMs === undefined) return;
+    const afterMs = nowMs() - storedAtMs;
+    const why = (): string =>
+      `${key}: the result of ${attempt} was recorded ${afterMs.toFixed(1)} ms after it was stored`;
+    findings.hold('P39', afterMs <= lateMs(this.#world), why, { LateAfterFault: aftermath.lasts(delaying) });
+  }
+}
