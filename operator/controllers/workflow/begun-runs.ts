@@ -5,8 +5,10 @@ import type { RunKey } from '#io/runs/run-store.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import { queuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
+import { showsMore } from '../../runs/recovery/recovery.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
+import { shownRun } from './shown-run.ts';
 import type { WorkflowStatusWriter } from './workflow-status-writer.ts';
 
 /** A run that this operator took up in its current term. */
@@ -16,6 +18,8 @@ interface Begun {
   readonly home: ConnectionRef;
   /** The data losses that status showed when the run was taken up. */
   readonly lost: LostStatus | undefined;
+  /** Its Redis may have lost what only a newer status than this operator's copy knows. */
+  readonly isInDoubt: boolean;
 }
 
 type BegunDeps = Pick<ControllerDeps, 'connections' | 'engines' | 'reflectors' | 'history'> & {
@@ -42,6 +46,11 @@ export class BegunRuns {
     return this.#begun.get(key)?.lost;
   }
 
+  /** Whether the run has to wait for a write of its status, which succeeds only if this operator's copy is current. */
+  needsWrite(key: string, driver: RunDriver): boolean {
+    return !driver.isReleased && this.#begun.get(key)?.isInDoubt === true;
+  }
+
   /** The driver of a Workflow's run, with its engine. Undefined if no engine drives it. */
   driverOf(uid: string): { readonly driver: RunDriver; readonly engine: RunEngine } | undefined {
     for (const engine of this.#deps.engines.engines()) {
@@ -59,7 +68,7 @@ export class BegunRuns {
   forgetIfOutdated(workflow: Workflow): void {
     const found = this.driverOf(runUidOf(workflow));
     if (found === undefined || found.driver.isReleased) return;
-    if ((workflow.status?.rev ?? 0) > found.driver.run.remembered.head.rev) found.engine.forget(found.driver);
+    if (showsMore(shownRun(workflow), found.driver.run.remembered.head)) found.engine.forget(found.driver);
   }
 
   /** Stops driving the run of a Workflow that has ended. */

@@ -142,12 +142,15 @@ export class WorkflowController implements Controller {
     workflow: Workflow,
     { driver, connection }: { readonly driver: RunDriver; readonly connection: OpenConnection },
   ): Promise<Requeue | undefined> {
-    this.#begun.note(key, { run: driver.run.key, home: connection.ref, lost: workflow.status?.lost });
+    const { home, lost } = workflow.status ?? {};
+    const isRemembered = this.#deps.engines.rememberedRun(runUidOf(workflow)) !== undefined;
+    const isInDoubt = !isRemembered && home?.runId !== connection.resultsRunId;
+    this.#begun.note(key, { run: driver.run.key, home: connection.ref, lost, isInDoubt });
     const { settings, view } = driver.run;
     if (settings.cancel && view.state.cancelled === '') this.#events.recordCancel(workflow, view.evaluation);
     // Only a run without a home gets one, since a home never changes. If another server takes its place, the data in
     // Redis shows that, not the connection's name.
-    const newHome = workflow.status?.home === undefined ? connection : undefined;
+    const newHome = home === undefined ? connection : undefined;
     const wasWritten = await this.#noteRound(key, workflow, driver, newHome);
     return wasWritten ? undefined : this.#show(key, workflow, driver);
   }
@@ -210,7 +213,8 @@ export class WorkflowController implements Controller {
    */
   async #noteRound(key: string, workflow: Workflow, driver: RunDriver, home?: OpenConnection): Promise<boolean> {
     const { round } = driver.run.identity;
-    const next = isRoundNoted(workflow, round) ? undefined : this.#statusOf(key, workflow, driver);
+    const isNoted = isRoundNoted(workflow, round) && !this.#begun.needsWrite(key, driver);
+    const next = isNoted ? undefined : this.#statusOf(key, workflow, driver);
     // A round that has already ended sends nothing. Its status is written in the usual way, once its result can be
     // read.
     const isWritten = next !== undefined && (home !== undefined || next.finishedAt === undefined);

@@ -70,7 +70,15 @@ function recoveryOfValues({ plan, remembered }: KnownRun, found: StoredRun, nowM
 }
 
 function isWhole({ shown, remembered }: KnownRun, { head }: StoredRun): boolean {
-  return head.rev >= Math.max(shown?.rev ?? 0, remembered?.stored.head.rev ?? 0);
+  return !showsMore(shown, head) && head.rev >= (remembered?.stored.head.rev ?? 0);
+}
+
+/**
+ * Whether the status knows of a change that this run lacks. A run that was recovered from an older status has taken the
+ * next revision for a new round, so that revision in an earlier round is another change.
+ */
+export function showsMore(shown: ShownRun | undefined, { rev, round }: StoredRun['head']): boolean {
+  return shown !== undefined && (shown.rev > rev || (shown.rev === rev && shown.round < round));
 }
 
 function recoveryFromStatus(

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import type { KubeClient } from '#io/kube/client.ts';
+import { smallWorld } from '../../tools/simulation/exhaustive.ts';
+import { Actor } from '../../tools/simulation/kernel/actor.ts';
+import { Chance } from '../../tools/simulation/kernel/chance.ts';
+import { looseChain } from '../../tools/simulation/recovery-bugs.ts';
+import type { Remains } from '../../tools/simulation/servers/fake-redis.ts';
+import { drawSwarm } from '../../tools/simulation/swarm.ts';
+import { World } from '../../tools/simulation/world.ts';
+
+const fate = new Actor('fate');
+interface Loss {
+  readonly atMs: number;
+  readonly remains: Remains;
+  /** Of a replica. */
+  readonly lagMs: number;
+}
+
+/** The standby has led for some seconds by then. */
+const caughtUpAtMs = 20_000;
+
+/**
+ * Redis loses data and the leader dies. The standby has heard only the first `heard` changes of the Workflow when it
+ * takes over, and then hears the others one by one.
+ */
+function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs }: Loss): World {
+  const { swarm: small = (drawn) => drawn } = smallWorld(looseChain(8), { taskMs: 3_000, hasNoCheckpoints: false });
+  const swarm = small(drawSwarm(new Chance(1, 'swarm'), { kinds: [] }));
+  let clients = 0;
+  const until = (atMs: number): Promise<void> =>
+    new Promise((resolve) => world.timeline.at(atMs, fate, 'late', resolve));
+  const lagging = (client: KubeClient): KubeClient => {
+    const prompt = client.watch.bind(client);
+    const watch: KubeClient['watch'] = async function* (request) {
+      let nth = 0;
+      for await (const line of prompt(request)) {
+        if (request.path.endsWith('/workflows') && (nth += 1) > heard) await until(caughtUpAtMs + 100 * nth);
+        yield line;
+      }
+    };
+    return Object.assign(client, { watch });
+  };
+  const kube = (client: KubeClient): KubeClient => ((clients += 1) === 2 ? lagging(client) : client);
+  const world: World = new World({ seed: 1, swarm, canvases: [looseChain(8)], kube });
+  world.timeline.at(lostAtMs, fate, 'loss', () => {
+    world.faults.note('OperatorCrash!0');
+    world.leadership.crash(world.operators[0]!, world.faults.lasts('OperatorCrash!0', 30_000));
+    world.home.stop();
+    world.home.start(remains, lagMs);
+    world.oracle.homeLostData();
+    world.fleet.remember();
+  });
+  return world;
+}
+
+const losses: readonly (Loss & { readonly what: string })[] = [
+  { what: 'everything after the first task', atMs: 4_500, remains: 'Nothing', lagMs: 0 },
+  { what: 'everything after several tasks', atMs: 12_000, remains: 'Nothing', lagMs: 0 },
+  { what: 'the last nine seconds', atMs: 12_000, remains: 'Replicated', lagMs: 9_000 },
+];
+
+test.for(losses.flatMap((loss) => [1, 2, 3, 4].map((heard) => ({ ...loss, heard }))))(
+  'what status showed as succeeded does not run again when Redis lost $what and the new leader has heard $heard changes',
+  async ({ heard, ...loss }) => {
+    const world = worldWithStaleStandby(heard, loss);
+    await world.run();
+    expect(world.oracle.findings.checked).toContain('P33');
+  },
+);
