@@ -1,5 +1,6 @@
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
+import { unequalCalls } from './canvas/written-maps.ts';
 import type { PlantedBug } from './planted-bug.ts';
 
 /** Bugs in what bounds a run: its timers, how much of it goes on at once, whether it goes on at all. */
@@ -17,12 +18,16 @@ export const limitBugs: Readonly<Record<string, PlantedBug>> = {
   oneTooMany: {
     what: 'maxParallel is taken for how many tasks may be in flight when one more is sent',
     within: 1_000,
-    options: { kinds: [], asked: oneTooMany },
+    options: { kinds: [], canvases: [{ ...unequalCalls, maxParallel: 2 }], asked: oneTooMany },
   },
   deafToSuspend: {
     what: 'suspend is heard and forgotten',
     within: 2_000,
-    options: { kinds: [], asked: (settings) => ({ ...settings, suspended: false }) },
+    options: {
+      kinds: [],
+      swarm: (drawn) => ({ ...drawn, suspends: 1 }),
+      asked: (settings) => ({ ...settings, suspended: false }),
+    },
   },
   boundlessWindow: {
     what: 'a queue is taken to have a hundred workers',

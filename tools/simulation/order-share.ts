@@ -15,7 +15,8 @@ export interface OrdersTried {
 
 /** Tries this thread's part of the orders, until one breaks a promise. */
 export async function tryOrders({ canvas, taken }: OrderShare): Promise<OrdersTried> {
-  const options = smallWorld(canvas);
+  // Nobody crashes here, so a standby would only read, and each order would be tried again for each moment of its reads.
+  const options = smallWorld(canvas, { operators: 1 });
   const violations: string[] = [];
   let orders = 0;
   const attempt = async (preemptions: Preemptions): Promise<number> => {

@@ -30,12 +30,12 @@ export const poolBugs: Readonly<Record<string, PlantedBug>> = {
   hastyScaleIn: {
     what: 'pods go as soon as fewer suffice',
     within: 200,
-    options: { kinds: [], pools: true, kube: withoutDelay },
+    options: { kinds: [], pools: true, swarm: withBurst, kube: withoutDelay },
   },
   unboundedScaleOut: {
     what: 'the upper bound is ten times what the spec says',
     within: 200,
-    options: { kinds: [], pools: true, kube: withoutBound },
+    options: { kinds: [], pools: true, swarm: withBurst, kube: withoutBound },
   },
   zeroDepths: {
     what: 'depths that could not be read are zero',
@@ -85,6 +85,12 @@ function besideHomeless(drawn: Swarm): Swarm {
     edits: 0,
   };
   return { ...drawn, pool, deadlines: 0, cancels: 0, deletes: 0 };
+}
+
+/** More tasks than the pods can take, which are done long before a pod may go. */
+function withBurst(drawn: Swarm): Swarm {
+  const pool = drawn.pool && { ...drawn.pool, minReplicas: 0, maxReplicas: 2, scaleDownDelayMs: 30_000, edits: 0 };
+  return { ...drawn, taskMs: 300, pool, size: { ...drawn.size, wide: 20 } };
 }
 
 /** Pods go soon, and tasks are long: some of them meet. */
