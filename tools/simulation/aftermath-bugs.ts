@@ -22,7 +22,7 @@ export const aftermathBugs: Readonly<Record<string, PlantedBug>> = {
 
 /** A chain that goes on long after the last fault. */
 function troubledAtFirst(kind: FaultKind): SeedOptions {
-  return smallWorld(looseChain(20), { strengths: new Map([[kind, 0.3]]), faultsEndMs: 4_000, taskMs: 2_000 });
+  return smallWorld(looseChain(30), { strengths: new Map([[kind, 0.2]]), faultsEndMs: 15_000, taskMs: 2_000 });
 }
 
 function deafAfterReconnect(ports: RunPorts): RunPorts {

@@ -22,8 +22,8 @@ export const escalationBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'an attempt after one whose message was lost goes to the queue for retries',
     within: 50,
     options: {
-      kinds: ['MessageVanishes'],
-      swarm: paused,
+      kinds: [],
+      swarm: (drawn) => ({ ...paused(drawn), strengths: new Map([['MessageVanishes', 0.3]]) }),
       spoil: () => routedAs(({ attempt }) => ({ attempt, lost: 0 })),
     },
   },

@@ -6,6 +6,7 @@ import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import type { PlantedBug } from './planted-bug.ts';
+import { looseChain } from './recovery-bugs.ts';
 import { namespace } from './surroundings.ts';
 import type { Swarm } from './swarm.ts';
 
@@ -19,7 +20,7 @@ export const leaderBugs: Readonly<Record<string, PlantedBug>> = {
   unfenced: {
     what: 'whoever has lost its Lease and does not know yet decides with the fence of its successor',
     within: 500,
-    options: { kinds: ['TwoLeaders'], swarm: underLease, ports: unfenced },
+    options: { kinds: [], swarm: oftenTwo, canvases: [looseChain(30)], ports: unfenced },
   },
   eventPerTask: {
     what: 'an event tells of each task that has ended',
@@ -30,6 +31,12 @@ export const leaderBugs: Readonly<Record<string, PlantedBug>> = {
 
 function underLease(drawn: Swarm): Swarm {
   return { ...drawn, hasLease: true, operators: 2, taskMs: 300 };
+}
+
+/** The Lease is deleted again and again while a run changes all the time. */
+function oftenTwo(drawn: Swarm): Swarm {
+  const strengths: Swarm['strengths'] = new Map([['TwoLeaders', 6]]);
+  return { ...underLease(drawn), strengths, taskMs: 100, faultsEndMs: 2_000, pool: undefined };
 }
 
 function deafLease(lease: Lease): Lease {

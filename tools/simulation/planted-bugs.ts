@@ -36,7 +36,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   missingDedupe: {
     what: 'what is heard twice is acted upon twice: the messages that followed are sent again',
     within: 300,
-    options: { kinds: ['HintRepeated'], ports: missingDedupe },
+    options: { kinds: ['HintRepeated'], canvases: [looseChain(6)], ports: missingDedupe },
   },
   ackBeforeRecord: {
     what: 'the outbox is emptied before its messages are published',

@@ -110,7 +110,8 @@ export class World implements Surroundings {
     });
     const nowMs = (): number => this.timeline.nowMs;
     this.faults = new Faults({ seed, strengths: swarm.strengths, only: options.only, variant: options.variant, nowMs });
-    this.oracle = new Oracle({ nowMs, spells: this.faults.spells, latencyMs: swarm.latencyMs });
+    const hasResult = (id: string): boolean => this.home.data.results.texts.has(id);
+    this.oracle = new Oracle({ nowMs, spells: this.faults.spells, hasResult, latencyMs: swarm.latencyMs });
     this.apiServer = { actor: new Actor('api'), isUp: true, incarnation: 1 };
     const [uids, ofFixtures] = [this.chance.split('uids'), this.chance.split('fixtures')];
     this.api = new FakeApiServer({

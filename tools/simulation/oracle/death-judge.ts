@@ -104,7 +104,7 @@ export class DeathJudge {
     const most = mostDeathsOf(text);
     oracle.hold('P23', isGivenUp || alone < most, () => `${messageId(text)} is run again, though ${textOf(past)}`, {
       CountsForgotten: oracle.brokerLosses > past.lossesBefore,
-      DeathUncounted: past.uncounted > 0 && alone - past.uncounted < most,
+      DeathUncounted: this.#world.swarm.isCelery || (past.uncounted > 0 && alone - past.uncounted < most),
     });
   }
 

@@ -71,7 +71,9 @@ export class EndJudge {
       hasOutbox: swarm.isElsewhere,
       losses: wasOverBeforeLoss(workflow) ? 0 : workflow.losses,
       latencyMs: swarm.latencyMs,
-      slowCallsAtMs: faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
+      slowCallsAtMs: faults.struck.flatMap(({ key, atMs }) =>
+        /^(Slow|AnswerLost|RequestLost)@/.test(key) ? [atMs] : [],
+      ),
       queuesKnownAtMs: Math.max(swarm.queueComesLate ? lateQueueMs : 0, swarm.escalation?.comesAtMs ?? 0) || -Infinity,
       cases: oracle.cases,
       findings: oracle.findings,

@@ -18,7 +18,7 @@ export interface Circumstances {
   /** Times that Redis lost data of the run before it was over. */
   readonly losses: number;
   readonly latencyMs: number;
-  /** When calls began whose answer took up to eight seconds; virtual time. */
+  /** When calls began whose answer took up to eight seconds, or never came and held up the next ones; virtual time. */
   readonly slowCallsAtMs: readonly number[];
   /** When the last TaskQueue was created; virtual time. */
   readonly queuesKnownAtMs: number;

@@ -41,6 +41,8 @@ export interface OracleSurroundings {
   readonly nowMs: () => number;
   /** When faults act. The list grows while the world runs. */
   readonly spells: readonly Spell[];
+  /** Whether Redis has a result under this id now. */
+  readonly hasResult: (id: string) => boolean;
   /** Of every connection. */
   readonly latencyMs: number;
 }

@@ -7,11 +7,13 @@ import { lateMs } from './judge-times.ts';
 import { attemptKey, type WorkflowCase } from './workflow-case.ts';
 
 /** A result whose notice does not come in time is left to the sweep. */
-const delaying = new RegExp(`${hindering.source}|^(HintLost|HintLate|SubscriberCut|ResultVanishes)`);
+const delaying = new RegExp(`${hindering.source}|^(HintLost|HintLate|SubscriberCut)`);
 
 interface ResultSurroundings {
   readonly nowMs: () => number;
   readonly latencyMs: number;
+  /** Whether Redis has a result under this id now. */
+  readonly hasResult: (id: string) => boolean;
   readonly aftermath: Aftermath;
   readonly findings: Findings;
 }
@@ -20,7 +22,7 @@ interface ResultSurroundings {
 export class ResultJudge {
   readonly #world: ResultSurroundings;
   /** By the UID of a run and `attemptKey`. */
-  readonly #storedAtMs = new Map<string, number>();
+  readonly #stored = new Map<string, { readonly id: string; readonly atMs: number }>();
 
   constructor(world: ResultSurroundings) {
     this.#world = world;
@@ -32,15 +34,19 @@ export class ResultJudge {
     const workflow = fields && caseOf(fields.run48);
     if (fields === undefined || workflow?.stored === undefined || !saysEnded(text)) return;
     const at = memberSlotOf(workflow.plan, workflow.stored.maps, fields) ?? -1;
-    this.#storedAtMs.set(`${workflow.uid}/${attemptKey(fields.round, at, fields.attempt)}`, this.#world.nowMs());
+    this.#stored.set(`${workflow.uid}/${attemptKey(fields.round, at, fields.attempt)}`, {
+      id,
+      atMs: this.#world.nowMs(),
+    });
   }
 
   /** The operator has recorded that an attempt is over. Throws the `Violation`. */
   recorded({ uid, key }: WorkflowCase, attempt: string): void {
-    const { nowMs, aftermath, findings } = this.#world;
-    const storedAtMs = this.#storedAtMs.get(`${uid}/${attempt}`);
-    if (storedAtMs === undefined) return;
-    const afterMs = nowMs() - storedAtMs;
+    const { nowMs, hasResult, aftermath, findings } = this.#world;
+    const stored = this.#stored.get(`${uid}/${attempt}`);
+    // Of a result that is gone, the operator can only find out that it is missing.
+    if (stored === undefined || !hasResult(stored.id)) return;
+    const afterMs = nowMs() - stored.atMs;
     const why = (): string =>
       `${key}: the result of ${attempt} was recorded ${afterMs.toFixed(1)} ms after it was stored`;
     findings.hold('P39', afterMs <= lateMs(this.#world), why, { LateAfterFault: aftermath.lasts(delaying) });
