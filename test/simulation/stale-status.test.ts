@@ -24,7 +24,7 @@ const caughtUpAtMs = 20_000;
  * takes over, and then hears the others one by one.
  */
 function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs }: Loss): World {
-  const { swarm: small = (drawn) => drawn } = smallWorld(looseChain(8), { taskMs: 3_000, hasNoCheckpoints: false });
+  const small = smallWorld(looseChain(8), { taskMs: 3_000, hasNoCheckpoints: false }).swarm!;
   const swarm = small(drawSwarm(new Chance(1, 'swarm'), { kinds: [] }));
   let clients = 0;
   const until = (atMs: number): Promise<void> =>

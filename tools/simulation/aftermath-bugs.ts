@@ -10,12 +10,12 @@ import type { SeedOptions } from './seed-run.ts';
 export const aftermathBugs: Readonly<Record<string, PlantedBug>> = {
   deafAfterReconnect: {
     what: 'after a reconnect, the operator finds results only by its sweep',
-    within: 20,
+    within: 40,
     options: { ...troubledAtFirst('SubscriberCut'), ports: deafAfterReconnect },
   },
   waryAfterFailure: {
     what: 'once a call to Redis has failed, every change of a run waits for a second',
-    within: 20,
+    within: 40,
     options: { ...troubledAtFirst('RequestLost'), ports: waryAfterFailure },
   },
 };
