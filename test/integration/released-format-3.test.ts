@@ -292,6 +292,13 @@ describe.each(releasesSince(3))('after $version', ({ commit }) => {
     expect(await lab.space.workflowStatus('settled')).toEqual(loaded.objectOf('Workflow', 'settled').status);
   });
 
+  test("a pool's cost adds to what it had", async () => {
+    const usedByRuns = (costs: readonly Shown[] = []): number =>
+      (costs.find(({ pool }) => pool === 'gpu')?.['gpuSeconds'] as { runs: number } | undefined)?.runs ?? NaN;
+    const now = async () => usedByRuns(await listedByDataApi(lab, 'poolcosts'));
+    await expect.poll(now, patiently).toBeGreaterThan(usedByRuns(loaded.shown['poolcosts']));
+  });
+
   test.each([
     { pool: 'python', field: 'podStart' },
     { pool: 'ahead', field: 'ahead' },
