@@ -11,21 +11,21 @@ export type Stage = readonly Lane[];
 
 /**
  * The first stage finds most faults, and has the machine to itself so that it finds them soon. In the second, what
- * computes uses the time in which the clusters wait.
+ * computes uses the time in which the clusters wait. In the third, files wait for servers or clocks, so many of them run
+ * at once. Among all their processes the simulation would need 50% more processor time.
  */
 const STAGES: readonly Stage[] = [
   [[{ suites: ['static'], filesAtOnce: 1 }], [{ suites: ['unit'], filesAtOnce: 2 }]],
   [
     [
       { suites: ['golden', 'scenarios', 'conformance', 'end-to-end'], filesAtOnce: 3 },
-      // Its files use the same two threads, which are fast only once V8 has compiled the engine in them. Among the
-      // processes of the next batch it needs 50% more processor time.
+      // Its files use the same two threads, which are fast only once V8 has compiled the engine in them.
       { suites: ['simulation'], filesAtOnce: 1 },
-      // These files wait for servers or clocks, so many of them run at once.
-      { suites: ['servers', 'integration'], filesAtOnce: 6 },
+      { suites: ['servers'], filesAtOnce: 3 },
     ],
     [{ suites: ['cluster'], filesAtOnce: 1 }],
   ],
+  [[{ suites: ['integration'], filesAtOnce: 6 }]],
 ];
 
 /** The stages, with nothing in them but these suites. */

@@ -101,7 +101,10 @@ describe('what is written', () => {
     const argv = ['run', '-', '-t', tasks, '-q'];
     const { out } = await new CliProcess(argv, { stdin: workflow({ task: 'environment' }), env }).ended;
     const given = JSON.parse(out) as Record<string, string>;
-    const ours = (names: object): string[] => Object.keys(names).filter((name) => name.startsWith('ARPEGGIO_'));
+    const ours = (names: object): string[] =>
+      Object.keys(names)
+        .filter((name) => name.startsWith('ARPEGGIO_'))
+        .toSorted();
     expect(given).toMatchObject({ 'shop.url': 'http://shop/?a=b c' });
     expect(ours(given)).toEqual(ours(env));
   });

@@ -76,5 +76,6 @@ test('a batch waits only for what it needs itself', async () => {
 });
 
 test('the usual times name files that exist', () => {
+  expect(usualSeconds()).not.toEqual({});
   expect(Object.keys(usualSeconds()).filter((path) => !everyTestFile.includes(path))).toEqual([]);
 });
