@@ -42,6 +42,7 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
     hasOutbox: false,
     latencyMs: 1,
     slowCallsAtMs: [],
+    lostCalls: [],
     queuesKnownAtMs: -Infinity,
     cases: [workflow],
     findings: new Findings(),

@@ -74,6 +74,7 @@ export class EndJudge {
       slowCallsAtMs: faults.struck.flatMap(({ key, atMs }) =>
         /^(Slow|AnswerLost|RequestLost)@/.test(key) ? [atMs] : [],
       ),
+      lostCalls: faults.spells.filter(({ kind }) => kind === 'AnswerLost' || kind === 'RequestLost'),
       queuesKnownAtMs: Math.max(swarm.queueComesLate ? lateQueueMs : 0, swarm.escalation?.comesAtMs ?? 0) || -Infinity,
       cases: oracle.cases,
       findings: oracle.findings,

@@ -6,6 +6,7 @@ import { memberSlotOf } from '#core/workflow/state/layout.ts';
 import type { RunState } from '#core/workflow/state/run-state.ts';
 import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
+import type { Spell } from '../kernel/faults.ts';
 import type { Aftermath } from './aftermath.ts';
 import type { Findings } from './findings.ts';
 import type { WorkflowCase } from './workflow-case.ts';
@@ -18,8 +19,10 @@ export interface Circumstances {
   /** Times that Redis lost data of the run before it was over. */
   readonly losses: number;
   readonly latencyMs: number;
-  /** When calls began whose answer took up to eight seconds, or never came and held up the next ones; virtual time. */
+  /** When calls began whose answer took up to eight seconds; virtual time. */
   readonly slowCallsAtMs: readonly number[];
+  /** Calls without an answer, which hold up the next ones until they are given up. */
+  readonly lostCalls: readonly Spell[];
   /** When the last TaskQueue was created; virtual time. */
   readonly queuesKnownAtMs: number;
   /** All Workflows of the world. */

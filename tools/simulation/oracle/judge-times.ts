@@ -3,6 +3,7 @@ import { decodeFailure } from '#core/workflow/state/failure.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import type { Task } from '../canvas/canvas.ts';
+import type { Spell } from '../kernel/faults.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { hindering } from './aftermath.ts';
 import type { Allowed } from './allowances.ts';
@@ -59,15 +60,17 @@ function setLateByMs(ended: EndedRun, { setAtMs }: Due): number {
 
 /** Times are kept in ticks, and decided upon a moment before they are written, or seconds if a call between is slow. */
 function holdToNotEarly(
-  { findings, latencyMs, slowCallsAtMs }: EndedRun,
+  { findings, latencyMs, slowCallsAtMs, lostCalls }: EndedRun,
   { atMs, dueMs }: { readonly atMs: number; readonly dueMs: number },
   why: () => string,
 ): void {
   const earlyMs = dueMs - atMs - tickMs - latencyMs;
+  const isHeldUp = ({ fromMs, untilMs }: Spell): boolean =>
+    earlyMs <= untilMs - fromMs && fromMs < atMs && atMs - fromMs < longestCallMs;
   findings.hold('P15', earlyMs <= 0, why, {
-    EarlyAfterSlowCall: slowCallsAtMs.some(
-      (slowMs) => atMs - slowMs > Math.max(0, earlyMs) && atMs - slowMs < longestCallMs,
-    ),
+    EarlyAfterSlowCall:
+      (earlyMs > 0 && lostCalls.some(isHeldUp)) ||
+      slowCallsAtMs.some((slowMs) => atMs - slowMs > Math.max(0, earlyMs) && atMs - slowMs < longestCallMs),
   });
 }
 
