@@ -10,19 +10,22 @@ export interface Changes {
   readonly sources: Sources;
 }
 
-/** What differs, committed or not, from the commit at which this clone's branch left `given`, its upstream or `main`. */
+/** What differs, committed or not, from the commit at which this clone's branch left `given`, by default main. */
 export function changesIn(clone: string, given: string | undefined): Changes {
   const git = (...args: readonly string[]): string[] | undefined => {
     const { status, stdout } = spawnSync('git', args, { cwd: clone, encoding: 'utf8', maxBuffer: 2 ** 26 });
     return status === 0 ? stdout.split(/[\0\n]/).filter((line) => line !== '') : undefined;
   };
-  const candidates = given === undefined ? ['@{upstream}', 'main', 'origin/main', 'HEAD'] : [given];
+  const candidates = given === undefined ? ['origin/main', 'main'] : [given];
   const [found] = candidates.flatMap((since) => {
     const [commit] = git('merge-base', '--end-of-options', since, 'HEAD') ?? [];
     return commit === undefined ? [] : [{ since, commit }];
   });
-  if (found === undefined)
-    throw new Error(`git finds no commit ${given ?? 'HEAD'} here; name one, as in --changed=HEAD~3, or use --all`);
+  if (found === undefined) {
+    const isShallow = git('rev-parse', '--is-shallow-repository')?.[0] === 'true';
+    const way = isShallow ? "run 'git fetch --unshallow'" : 'name another, as in --changed=HEAD';
+    throw new Error(`git finds no commit that ${given ?? 'main'} shares with this branch; ${way}`);
+  }
   const untracked = git('ls-files', '-z', '--others', '--exclude-standard') ?? [];
   const paths = [...(git('diff', '-z', '--name-only', '--no-renames', found.commit) ?? []), ...untracked];
   const read = (path: string): string => (existsSync(join(clone, path)) ? readFileSync(join(clone, path), 'utf8') : '');

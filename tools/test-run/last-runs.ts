@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { ROOT } from '../../scripts/command.ts';
 import type { FileTime } from './file-times.ts';
@@ -17,5 +17,10 @@ export function readLastRuns(file = join(ROOT, LAST_RUNS)): readonly LastRun[] {
 export function noteLastRuns(runs: readonly LastRun[], file = join(ROOT, LAST_RUNS)): void {
   const byPath = new Map([...readLastRuns(file), ...runs].map((run) => [run.path, run]));
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `[\n${[...byPath.values()].map((run) => JSON.stringify(run)).join(',\n')}\n]\n`);
+  // A run that is killed here must not leave half a file.
+  writeFileSync(
+    `${file}.${process.pid}`,
+    `[\n${[...byPath.values()].map((run) => JSON.stringify(run)).join(',\n')}\n]\n`,
+  );
+  renameSync(`${file}.${process.pid}`, file);
 }

@@ -16,12 +16,19 @@ const PATH_LIKE = /'(#?[\w.-]*[./][\w./-]*)'|`([\w./-]+\/)[\w.-]*\$\{/g;
  * names in order to start or read them. Many of these paths do not exist; the caller knows which do.
  */
 export function pathsNamedIn(file: string, source: string): string[] {
+  if (file.endsWith('.py')) return modulesImportedIn(file, source);
   const code = source.replaceAll(IMPORT_OF_TYPES, '').replaceAll(COMMENT, '');
   const joined = [...code.matchAll(JOINED)].map(([, words = '']) => words.replaceAll(/[\s']/g, '').slice(1));
   const texts = [...code.replaceAll(JOINED, '').matchAll(PATH_LIKE)].map(([, text, folder]) => text ?? folder ?? '');
   // A text of dots and slashes alone is a separator, or the way to the root.
   const named = [...joined.map((words) => words.replaceAll(',', '/')), ...texts].filter((text) => /\w/.test(text));
   return [...new Set(named.flatMap((text) => meaningsOf(text, posix.dirname(file))))];
+}
+
+/** The apps of the tests import the modules beside them. Packages are named by their folder. */
+function modulesImportedIn(file: string, source: string): string[] {
+  const names = [...source.matchAll(/^\s*(?:from|import) (.*)/gm)].flatMap(([, line = '']) => line.match(/\w+/g) ?? []);
+  return names.map((name) => posix.join(posix.dirname(file), `${name}.py`));
 }
 
 function meaningsOf(text: string, folder: string): string[] {

@@ -59,10 +59,12 @@ function usersByPath(sources: Sources): ReadonlyMap<string, readonly string[]> {
     sources.paths.flatMap((path) => [path, ...foldersAbove(path)].map((named) => ({ named, path }))),
     ({ named }) => named,
   );
-  const uses = sources.paths.filter(isSource).flatMap((user) => {
-    const named = [...pathsNamedIn(user, sources.read(user)), ...(UNNAMED[user] ?? [])];
-    return named.flatMap((each) => below.get(each) ?? []).map(({ path }) => ({ path, user }));
-  });
+  const uses = sources.paths
+    .filter((path) => isSource(path) || path.endsWith('.py'))
+    .flatMap((user) => {
+      const named = [...pathsNamedIn(user, sources.read(user)), ...(UNNAMED[user] ?? [])];
+      return named.flatMap((each) => below.get(each) ?? []).map(({ path }) => ({ path, user }));
+    });
   const byPath = Map.groupBy(uses, ({ path }) => path);
   return new Map([...byPath].map(([path, all]) => [path, all.map(({ user }) => user)]));
 }

@@ -15,7 +15,7 @@ Which suites:
   NAME …           these suites
 
 Which of their files:
-  --changed[=REF]  those that the changes since REF can reach; default: since this branch left its upstream, or main
+  --changed[=REF]  those that the changes since REF can reach; default: since this branch left main
   --failed         those that were red when they last ran in this clone
 
   --list           print the files, and run nothing

@@ -60,6 +60,7 @@ describe('in this repository', () => {
     ['dashboard/page/main.tsx', 'integration/dashboard-page/steering', 'integration/workflow'],
     ['docs/connections.md', 'integration/celery-client-settings', 'integration/workflow'],
     ['test/support/shared-clusters/stored-objects.ts', 'integration/workflow', 'conformance/run-store'],
+    ['test/integration/celery/greeted.py', 'integration/celery-launcher', 'conformance/run-store'],
     ['tools/cluster/controlplane/main.go', 'servers/kube-real', 'conformance/run-store'],
   ])('%s reaches %s and not %s', (changed, reached, other) => {
     const { tests, unknown } = reach([changed]);
@@ -90,6 +91,9 @@ test('the changes of a branch are its commits, its edits, and its new and delete
   commit('later on main');
   git('checkout', 'work');
   commit('committed');
+  // As after a push.
+  git('branch', 'pushed');
+  git('branch', '--set-upstream-to=pushed');
   for (const name of ['edited', 'nëw']) writeFileSync(join(clone, name), 'new');
   rmSync(join(clone, 'deleted'));
   expect(changesIn(clone, undefined)).toMatchObject({
@@ -97,7 +101,7 @@ test('the changes of a branch are its commits, its edits, and its new and delete
     paths: ['committed', 'deleted', 'edited', 'nëw'],
   });
   expect(changesIn(clone, 'HEAD').paths).toEqual(['deleted', 'edited', 'nëw']);
-  expect(() => changesIn(clone, 'mian')).toThrow('git finds no commit mian');
+  expect(() => changesIn(clone, 'mian')).toThrow('git finds no commit that mian shares');
 });
 
 test('a file stays red until it has passed', () => {
