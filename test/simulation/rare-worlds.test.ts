@@ -67,6 +67,12 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     { forgets: true, variant: 7, needs: 'FailureForgotten' },
   ],
   [
+    'a new leader with an old copy of a Workflow calls no errback of a task that status shows as succeeded',
+    850,
+    /WatchLag.*RedisWiped.*OperatorPause/,
+    { forgets: true, variant: 6 },
+  ],
+  [
     'a leader that wakes up does not hide the end of a canvas behind its progress',
     2_020,
     /OperatorPause.*TwoLeaders/,
