@@ -5,8 +5,11 @@ export interface ResultWrite {
   readonly text: string;
   /** Celery workers will read this result, so it is also stored where older releases look. */
   readonly isForWorkers?: boolean;
-  /** It gives way to a stored FAILURE or REVOKED, as every write does to a SUCCESS. Default false. */
-  readonly keepsEnd?: boolean;
+  /**
+   * It gives way to a stored FAILURE or REVOKED that has at least this number (`core/celery/end-number.ts`), as every
+   * write does to a SUCCESS. Default: to none.
+   */
+  readonly keepsEndsFrom?: number | undefined;
 }
 
 /** The facts about a stored result that can be read without fetching it. */

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { withEndNumber } from '#core/celery/end-number.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import { tailBytes, tailFromBytes, type ResultStore } from '#io/results/result-store.ts';
 
@@ -55,7 +56,11 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       }));
       await store.store(earlier);
       const text = meta('PROGRESS', '2');
-      const later = [...earlier, { id: newId() }].map(({ id }, at) => ({ id, text, keepsEnd: at !== 3 }));
+      const later = [...earlier, { id: newId() }].map(({ id }, at) => ({
+        id,
+        text,
+        keepsEndsFrom: at === 3 ? undefined : 0,
+      }));
       expect(await store.store(later)).toEqual([false, false, true, true, true]);
       expect(await store.read(later.map(({ id }) => id))).toEqual([
         earlier[0]?.text,
@@ -64,6 +69,16 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
         text,
         text,
       ]);
+    });
+
+    test('a write replaces the ends that have a lower number than it keeps', async () => {
+      const store = await open();
+      const numbered = [9, 10, 11].map((number) => withEndNumber(meta('FAILURE', '1'), number));
+      const lookAlike = meta('FAILURE', '{"a": 1, "arpeggio_end": 10}');
+      const earlier = [meta('REVOKED', '1'), lookAlike, ...numbered].map((text) => ({ id: newId(), text }));
+      await store.store(earlier);
+      const later = earlier.map(({ id }) => ({ id, text: meta('PROGRESS', '2'), keepsEndsFrom: 10 }));
+      expect(await store.store(later)).toEqual([true, true, true, false, false]);
     });
 
     test.each(['FAILURE', 'RETRY', 'STARTED', 'PROGRESS'])('%s gives way to what comes', async (earlier) => {

@@ -1,4 +1,5 @@
 import { utf8Length } from '#core/base/utf8-length.ts';
+import { endNumberOf } from '#core/celery/end-number.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import {
   engineIds,
@@ -58,10 +59,11 @@ export class MemoryResultStore implements ResultStore {
     return { close: () => queueMicrotask(() => this.#listening.delete(listening)) };
   }
 
-  #storeOne({ id, text, keepsEnd = false }: ResultWrite): boolean {
-    const old = this.#texts.get(id);
-    const state = old === undefined ? undefined : statusOf(old);
-    if (state === 'SUCCESS' || (keepsEnd && (state === 'FAILURE' || state === 'REVOKED'))) return false;
+  #storeOne({ id, text, keepsEndsFrom = Infinity }: ResultWrite): boolean {
+    const old = this.#texts.get(id) ?? '';
+    const state = statusOf(old);
+    if (state === 'SUCCESS') return false;
+    if ((state === 'FAILURE' || state === 'REVOKED') && endNumberOf(old) >= keepsEndsFrom) return false;
     this.#texts.set(id, text);
     queueMicrotask(() => {
       for (const { listener, patterns } of this.#listening) {

@@ -175,7 +175,7 @@ export class RedisResultStore implements ResultStore {
   async #storeAt(keyPrefix: string, writes: readonly ResultWrite[]): Promise<readonly boolean[]> {
     const answers = await this.#inParts(writes, (part) => {
       const keys = part.map(({ id }) => keyPrefix + id);
-      const keepEnds = part.map(({ keepsEnd }) => (keepsEnd === true ? '1' : '0')).join('');
+      const keepEnds = JSON.stringify(part.map(({ keepsEndsFrom }) => keepsEndsFrom ?? false));
       return storeResults.run(this.#options.client, keys, [this.#ttl, ...part.map(({ text }) => text), keepEnds]);
     });
     return answers.map((answer) => answer === 1);

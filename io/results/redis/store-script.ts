@@ -1,3 +1,5 @@
+import { endNumberField } from '#core/celery/end-number.ts';
+
 /**
  * Lua source of a function `store(key, ttl, text)`: Celery's `GET; SETEX; PUBLISH` in one step, so that no other client
  * can write in between. It returns 0 if a SUCCESS is already stored. A `ttl` of 0 keeps the result for ever.
@@ -25,15 +27,19 @@ local function store(key, ttl, text)
 end
 `;
 
-/** Stores results. KEYS: the results. ARGV: seconds to live, a text for each key, then one text with `1` for each key that keeps any end. */
+/**
+ * Stores results. KEYS: the results. ARGV: seconds to live, a text for each key, then a JSON list with the
+ * `keepsEndsFrom` of each key, or false.
+ */
 export const storeScript = `${storeFunction}
-local answers = {}
-local function ended(key)
+local answers, keepsEndsFrom = {}, cjson.decode(ARGV[#ARGV])
+local function ended(key, from)
   local status = string.match(redis.call('GETRANGE', key, 0, 63), '^{%s*"status":%s*"([^"]*)"')
-  return status == 'FAILURE' or status == 'REVOKED'
+  if status ~= 'FAILURE' and status ~= 'REVOKED' then return false end
+  return tonumber(string.match(redis.call('GETRANGE', key, -64, -1), ', "${endNumberField}": (%d+)}$') or 0) >= from
 end
 for i, key in ipairs(KEYS) do
-  local isKept = string.sub(ARGV[#ARGV], i, i) == '1' and ended(key)
+  local isKept = keepsEndsFrom[i] and ended(key, keepsEndsFrom[i])
   answers[i] = isKept and 0 or store(key, ARGV[1], ARGV[i + 1])
 end
 return answers

@@ -1,4 +1,6 @@
 import { limits } from '#core/base/limits.ts';
+import { withEndNumber } from '#core/celery/end-number.ts';
+import { statusOf } from '#core/celery/result-meta.ts';
 import { endText, progressText } from '#core/from-celery/canvas-state.ts';
 import { isObjectless } from '#core/resources/objectless-run.ts';
 import { restoredState } from '#core/resources/restored-workflow.ts';
@@ -91,10 +93,8 @@ export class CanvasResultController implements Controller {
     const key = keyOf(workflow);
     const isDoubtful = (this.#doubtfulUntilMs.get(key) ?? 0) > this.#deps.nowMs();
     const [stored] = isDoubtful ? await results.read([id]) : [this.#told.get(key)];
-    // A leader that was paused may not know yet that the run has ended, and its progress would hide the end for ever.
-    // Only the end of an earlier round has to give way, and what workers store for a revoked id.
-    const keepsEnd = isLive(workflow) && !isDoubtful && settingsOf(workflow).retryFailed === 0;
-    if (stored !== text) await results.store([{ id, text, isForWorkers: true, keepsEnd }]);
+    const keepsEndsFrom = firstEndToKeep(workflow, isDoubtful);
+    if (stored !== text) await results.store([{ id, text, isForWorkers: true, keepsEndsFrom }]);
     this.#told.set(key, text);
     return isDoubtful ? { requeueAfterMs: lookAgainMs } : undefined;
   }
@@ -121,7 +121,8 @@ export class CanvasResultController implements Controller {
     if (isLive(workflow)) return progressText(taskId, { status, total: status.total ?? this.#totalOf(workflow) });
     if (this.#deps.nowMs() - Date.parse(status.finishedAt ?? '') > keptMs) return undefined;
     const stored = await this.#resultOf(workflow);
-    const text = endText(taskId, { status, stored });
+    const end = endText(taskId, { status, stored });
+    const text = statusOf(end) === 'SUCCESS' ? end : withEndNumber(end, endNumberFor(workflow));
     // A run that has stored its outcome has ended the ids of its tasks too.
     if (stored === undefined && status.state !== 'Succeeded' && this.#told.get(keyOf(workflow)) !== text)
       await endIdsOfWorkflow(workflow, text, { ports, deps: this.#deps });
@@ -143,6 +144,19 @@ export class CanvasResultController implements Controller {
     const [glance] = state === 'Failed' ? await ports.results.glance([resultTaskId]) : [];
     return (glance?.bytes ?? 0) > limits.messageBytes ? undefined : (await ports.results.read([resultTaskId]))[0];
   }
+}
+
+function endNumberFor(workflow: Workflow): number {
+  return settingsOf(workflow).retryFailed + 1;
+}
+
+/**
+ * A leader that was paused may not know yet that the run has ended, and its progress would hide the end for ever. Only
+ * the end from before a retry has to give way, and what workers store for a revoked id.
+ */
+function firstEndToKeep(workflow: Workflow, isDoubtful: boolean): number | undefined {
+  if (!isLive(workflow)) return undefined;
+  return isDoubtful || settingsOf(workflow).retryFailed > 0 ? endNumberFor(workflow) : 0;
 }
 
 /** Its first status comes in a moment, and counting its tasks before that would plan it twice. */
