@@ -67,11 +67,10 @@ function holdToNotEarly(
   const earlyMs = dueMs - atMs - tickMs - latencyMs;
   const isHeldUp = ({ fromMs, untilMs }: Spell): boolean =>
     earlyMs <= untilMs - fromMs && fromMs < atMs && atMs - fromMs < longestCallMs;
-  findings.hold('P15', earlyMs <= 0, why, {
-    EarlyAfterSlowCall:
-      (earlyMs > 0 && lostCalls.some(isHeldUp)) ||
-      slowCallsAtMs.some((slowMs) => atMs - slowMs > Math.max(0, earlyMs) && atMs - slowMs < longestCallMs),
-  });
+  const followsSlowCall =
+    (earlyMs > 0 && lostCalls.some(isHeldUp)) ||
+    slowCallsAtMs.some((slowMs) => atMs - slowMs > Math.max(0, earlyMs) && atMs - slowMs < longestCallMs);
+  findings.hold('P15', earlyMs <= 0, why, { EarlyAfterSlowCall: followsSlowCall });
 }
 
 /** An attempt that waited too long did wait so long. */
