@@ -71,9 +71,7 @@ export class EndJudge {
       hasOutbox: swarm.isElsewhere,
       losses: wasOverBeforeLoss(workflow) ? 0 : workflow.losses,
       latencyMs: swarm.latencyMs,
-      slowCallsAtMs: faults.struck.flatMap(({ key, atMs }) =>
-        /^(Slow|AnswerLost|RequestLost)@/.test(key) ? [atMs] : [],
-      ),
+      slowCallsAtMs: faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
       lostCalls: faults.spells.filter(({ kind }) => kind === 'AnswerLost' || kind === 'RequestLost'),
       queuesKnownAtMs: Math.max(swarm.queueComesLate ? lateQueueMs : 0, swarm.escalation?.comesAtMs ?? 0) || -Infinity,
       cases: oracle.cases,
