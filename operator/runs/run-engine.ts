@@ -104,7 +104,12 @@ export class RunEngine {
    */
   close(): ReadonlyMap<string, RememberedRun> {
     const known = [...this.#byUid].filter(([, { stopped, isConcluded }]) => stopped === undefined && !isConcluded);
-    const remembered = new Map(known.map(([uid, { run }]) => [uid, { key: run.key, stored: run.remembered }]));
+    const remembered = new Map(
+      known.map(([uid, { run, isReleased }]) => [
+        uid,
+        { key: run.key, stored: run.remembered, wasReleased: isReleased },
+      ]),
+    );
     this.#isClosed = true;
     this.#listening.close();
     this.#window.close();

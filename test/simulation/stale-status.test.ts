@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { KubeClient } from '#io/kube/client.ts';
+import { KubeError } from '#io/kube/kube-error.ts';
 import { smallWorld } from '../../tools/simulation/exhaustive.ts';
 import { Actor } from '../../tools/simulation/kernel/actor.ts';
 import { Chance } from '../../tools/simulation/kernel/chance.ts';
@@ -14,6 +15,8 @@ interface Loss {
   readonly remains: Remains;
   /** Of a replica. */
   readonly lagMs: number;
+  /** Redis restarts once more, so the new leader opens its connection anew while it cannot write its old copy. */
+  readonly restartsAtMs?: number;
 }
 
 /** The standby has led for some seconds by then. */
@@ -23,7 +26,7 @@ const caughtUpAtMs = 20_000;
  * Redis loses data and the leader dies. The standby has heard only the first `heard` changes of the Workflow when it
  * takes over, and then hears the others one by one.
  */
-function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs }: Loss): World {
+function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs, restartsAtMs }: Loss): World {
   const small = smallWorld(looseChain(8), { taskMs: 3_000, hasNoCheckpoints: false }).swarm!;
   const swarm = small(drawSwarm(new Chance(1, 'swarm'), { kinds: [] }));
   let clients = 0;
@@ -38,7 +41,14 @@ function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs }
         yield line;
       }
     };
-    return Object.assign(client, { watch });
+    const answered = client.call.bind(client);
+    const call: KubeClient['call'] = (request) => {
+      const isRefused = restartsAtMs !== undefined && world.timeline.nowMs < caughtUpAtMs;
+      if (!isRefused || !request.path.includes('/workflows/')) return answered(request);
+      world.faults.note(`ApiFails!${world.timeline.nowMs}`);
+      return Promise.reject(new KubeError('Unreachable', 'the API server is away'));
+    };
+    return Object.assign(client, { watch, call });
   };
   const kube = (client: KubeClient): KubeClient => ((clients += 1) === 2 ? lagging(client) : client);
   const world: World = new World({ seed: 1, swarm, canvases: [looseChain(8)], kube });
@@ -50,6 +60,12 @@ function worldWithStaleStandby(heard: number, { atMs: lostAtMs, remains, lagMs }
     world.oracle.homeLostData();
     world.fleet.remember();
   });
+  if (restartsAtMs !== undefined)
+    world.timeline.at(restartsAtMs, fate, 'restart', () => {
+      world.faults.note('RedisRestart!0');
+      world.home.stop();
+      world.home.start('All', 0);
+    });
   return world;
 }
 
@@ -57,6 +73,14 @@ const losses: readonly (Loss & { readonly what: string })[] = [
   { what: 'everything after the first task', atMs: 4_500, remains: 'Nothing', lagMs: 0 },
   { what: 'everything after several tasks', atMs: 12_000, remains: 'Nothing', lagMs: 0 },
   { what: 'the last nine seconds', atMs: 12_000, remains: 'Replicated', lagMs: 9_000 },
+  {
+    what: 'the last nine seconds, and restarts again',
+    atMs: 12_000,
+    remains: 'Replicated',
+    lagMs: 9_000,
+    restartsAtMs: 17_000,
+  },
+  { what: 'everything, and restarts again', atMs: 12_000, remains: 'Nothing', lagMs: 0, restartsAtMs: 17_000 },
 ];
 
 test.for(losses.flatMap((loss) => [1, 2, 3, 4].map((heard) => ({ ...loss, heard }))))(

@@ -143,8 +143,8 @@ export class WorkflowController implements Controller {
     { driver, connection }: { readonly driver: RunDriver; readonly connection: OpenConnection },
   ): Promise<Requeue | undefined> {
     const { home, lost } = workflow.status ?? {};
-    const isRemembered = this.#deps.engines.rememberedRun(runUidOf(workflow)) !== undefined;
-    const isInDoubt = !isRemembered && home?.runId !== connection.resultsRunId;
+    const wasDriven = this.#deps.engines.rememberedRun(runUidOf(workflow))?.wasReleased === true;
+    const isInDoubt = !wasDriven && home?.runId !== connection.resultsRunId;
     this.#begun.note(key, { run: driver.run.key, home: connection.ref, lost, isInDoubt });
     const { settings, view } = driver.run;
     if (settings.cancel && view.state.cancelled === '') this.#events.recordCancel(workflow, view.evaluation);

@@ -20,6 +20,8 @@ export interface ShownRun {
 export interface RememberedRun {
   readonly key: RunKey;
   readonly stored: StoredRun;
+  /** False if it was taken up from a status that may have been out of date, and has not gone on since. */
+  readonly wasReleased?: boolean;
 }
 
 /** What this operator knows about a run, apart from what the store has. */
