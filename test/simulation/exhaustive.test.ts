@@ -57,6 +57,9 @@ const scenarios: readonly { readonly name: string; readonly canvas: Canvas }[] =
 const places = [{ isElsewhere: false }, { isElsewhere: true }];
 const cases = scenarios.flatMap((scenario) => places.map((place) => ({ ...scenario, ...place })));
 
+/** In random worlds a crash comes with other faults. By itself it gives no reason for these. */
+const needsMoreThanCrash = ['WithdrawnTooLate', 'WritesAfterFault', 'UnevenAfterFault'] as const;
+
 describe('every crash point', () => {
   test.each(cases)(
     '$name (outbox: $isElsewhere)',
@@ -66,8 +69,12 @@ describe('every crash point', () => {
       expect(effects).toBeGreaterThan(10);
       for (let effect = 1; effect <= effects; effect += 1) {
         for (const when of ['Before', 'After'] as const) {
-          const { violation } = await crashedAt(1, { effect, when }, options);
+          const { violation, findings } = await crashedAt(1, { effect, when }, options);
           expect(violation === undefined ? '' : `crash ${when} call ${effect}: ${violation}`).toBe('');
+          expect(
+            needsMoreThanCrash.filter((name) => findings.uses.has(name)),
+            `${when} ${effect}`,
+          ).toEqual([]);
         }
       }
     },

@@ -77,6 +77,7 @@ export interface Struck {
 
 /** The time in which one fault acts. */
 export interface Spell {
+  readonly key: string;
   readonly kind: string;
   readonly fromMs: number;
   untilMs: number;
@@ -146,7 +147,7 @@ export class Faults {
   /** The fault with this key strikes now. It acts for a moment, unless `lasts` is told otherwise. */
   note(key: string): void {
     const atMs = this.#options.nowMs();
-    const spell = { kind: kindOf(key), fromMs: atMs, untilMs: atMs };
+    const spell = { key, kind: kindOf(key), fromMs: atMs, untilMs: atMs };
     this.struck.push({ key, atMs });
     this.spells.push(spell);
     this.#spellsByKey.set(key, spell);

@@ -72,7 +72,7 @@ export class EndJudge {
       losses: wasOverBeforeLoss(workflow) ? 0 : workflow.losses,
       latencyMs: swarm.latencyMs,
       slowCallsAtMs: faults.struck.flatMap(({ key, atMs }) => (key.startsWith('Slow@') ? [atMs] : [])),
-      lostCalls: faults.spells.filter(({ kind }) => kind === 'AnswerLost' || kind === 'RequestLost'),
+      lostCalls: faults.spells.filter(({ key }) => /^(Answer|Request)Lost@operator/.test(key)),
       queuesKnownAtMs: Math.max(swarm.queueComesLate ? lateQueueMs : 0, swarm.escalation?.comesAtMs ?? 0) || -Infinity,
       cases: oracle.cases,
       findings: oracle.findings,

@@ -66,7 +66,7 @@ function holdToNotEarly(
 ): void {
   const earlyMs = dueMs - atMs - tickMs - latencyMs;
   const isHeldUp = ({ fromMs, untilMs }: Spell): boolean =>
-    earlyMs <= untilMs - fromMs && fromMs < atMs && atMs - fromMs < longestCallMs;
+    earlyMs <= untilMs - fromMs && earlyMs < atMs - fromMs && atMs - fromMs < longestCallMs;
   const followsSlowCall =
     (earlyMs > 0 && lostCalls.some(isHeldUp)) ||
     slowCallsAtMs.some((slowMs) => atMs - slowMs > Math.max(0, earlyMs) && atMs - slowMs < longestCallMs);
