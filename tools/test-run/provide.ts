@@ -14,7 +14,10 @@ const makers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   Kubernetes: async () => (await import('../cluster/binary.ts')).controlPlaneBinary(),
   asynq: async () => (await import('../bench/asynq-peer.ts')).installAsynq(),
   'the newest Celery': async () => (await celery()).celeryPython({}),
-  'other readers of cron lines': async () => pythonWith((await celery()).cronLibraries),
+  'the peers of our cron': async () => {
+    await pythonWith((await celery()).cronLibraries);
+    await (await celery()).celeryPython({ release: '5.2.7' });
+  },
   "Redis's image": async () =>
     (await (await import('../../test/support/docker-engine.ts')).dockerAnswers()) &&
     (await import('../../test/support/redis-container.ts')).provideRedisImage(),

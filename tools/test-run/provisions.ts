@@ -16,7 +16,7 @@ const LISTS = [
   ],
   [
     { name: 'the newest Celery', neededBy: ['golden', 'end-to-end'] },
-    { name: 'other readers of cron lines', neededBy: ['golden'] },
+    { name: 'the peers of our cron', neededBy: ['golden'] },
     { name: "Redis's image", neededBy: ['conformance', 'integration'] },
     { name: "a server of S3's protocol", neededBy: [...withServers, 'cluster'] },
     { name: 'the image of the Celery app', neededBy: ['cluster'] },
