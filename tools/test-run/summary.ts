@@ -1,5 +1,5 @@
 import { durationText } from '../../scripts/command.ts';
-import { OTHER_SUITES, SUITES, type SuiteName } from './request.mjs';
+import { OTHER_SUITES, QUICK_SUITES, SUITES, type SuiteName } from './request.mjs';
 import type { BatchResult } from './run-batch.ts';
 
 /** A line for the batch, and one for each failure. Many files that failed in the same way have one line together. */
@@ -18,7 +18,7 @@ export function batchText({ name, passed, failed, skipped, durationMs, busyShare
 export function leftOutText(suites: readonly SuiteName[]): string[] {
   const left = SUITES.filter((name) => !suites.includes(name));
   if (left.length === 0) return [];
-  const words = left.join(' ') === OTHER_SUITES.join(' ') ? '--rest' : left.join(' ');
+  const words = left.join(' ').replace(QUICK_SUITES.join(' '), '--quick').replace(OTHER_SUITES.join(' '), '--rest');
   const needs = left.some((name) => OTHER_SUITES.includes(name)) ? ' (with Go, micromamba and root)' : '';
   return [`left out: ${left.join(', ')}. 'npm test -- ${words}' runs them${needs}, and 'npm test -- --all' everything`];
 }
