@@ -6,8 +6,6 @@ export type StoredObjects = ReadonlyMap<string, string>;
 /** Controllers answer a change within this time. If nothing has changed after it, they have come to rest. */
 const REST_MS = 300;
 const MOST_ROUNDS = 30;
-/** The most that etcd takes in one transaction is 128. */
-const AT_ONCE = 100;
 
 /** The control plane's own heartbeats, and the accounts with which its controllers speak. */
 const ofControlPlane =
@@ -40,7 +38,9 @@ export async function restoreObjects(storeUrl: string, wanted: StoredObjects): P
       .map(([key, value]) => ({ request_put: { key: btoa(key), value } }));
     const changes = [...deletions, ...writes];
     if (changes.length === 0) return;
-    while (changes.length > 0) await call(storeUrl, 'txn', { success: changes.splice(0, AT_ONCE) });
+    // Each gets a revision of its own. A watch that breaks goes on after the last revision that it saw, and would miss
+    // the rest of a transaction: a controller would then make pods for a ReplicaSet that is gone, without end.
+    for (const change of changes) await call(storeUrl, 'txn', { success: [change] });
     // A controller that has not heard of it yet may make a pod again.
     await sleep(REST_MS);
   }
