@@ -3,9 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { argv, exit } from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { buildGeneratedFiles } from './generated/files.ts';
-import { releasedNames } from './generated/released-names.ts';
-import { buildReleasedNamesPage, releasedNamesPath, vanishedNames } from './generated/released-names-page.ts';
+import { buildLuaScripts, luaScriptsPath } from './generated/lua-scripts.ts';
 
 /**
  * `npm run generate` writes everything that is generated from the schemas in core/resources, and adds new names to the
@@ -22,6 +20,12 @@ function isStale(path: string, text: string): boolean {
     return true;
   }
 }
+
+// The product imports the text of the scripts, and the other generators import the product.
+if (!argv.includes('--check')) await writeFile(join(root, luaScriptsPath), buildLuaScripts());
+const { buildGeneratedFiles } = await import('./generated/files.ts');
+const { releasedNames } = await import('./generated/released-names.ts');
+const { buildReleasedNamesPage, releasedNamesPath, vanishedNames } = await import('./generated/released-names-page.ts');
 
 const names = releasedNames();
 const files = new Map([...buildGeneratedFiles(), [releasedNamesPath, buildReleasedNamesPage(names)]]);

@@ -168,15 +168,17 @@ redis.call('EXPIRE', record, 86400)
 redis.call('EXPIRE', bytesKey, 86400)
 """
 
-# The functions with which all workers keep the limits of queues (core/traffic/traffic-script.ts)
+# The scripts that both runtimes call (scripts/generated/lua-scripts.ts)
 QUEUE_RULES_LUA = r"""
+local PAUSED_MS, FULL_MS = 1000, 250
+local CHECKED_PLACES = 200
+local RULES_KEPT_SECONDS = 7 * 86400
 local function countPlaces(places, most, time)
   local count = redis.call('ZCARD', places)
   if count < most then return count end
   local checked = {}
-  for _, place in ipairs(redis.call('ZRANGE', places, 0, 199)) do
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
     local book, tag = string.match(place, '^([^\n]*)\n(.*)')
-    -- With a mark, a Celery worker alone has the message, no longer RabbitMQ.
     if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
       redis.call('ZREM', places, place)
       count = count - 1
@@ -189,35 +191,32 @@ local function countPlaces(places, most, time)
   return count
 end
 local function nextStart(key, queue, every, time)
-  local burst = math.max(1, math.floor(100000 / every))
+  local burst = math.max(1, math.floor(100 * 1000 / every))
   local now = time[1] * 1000000 + time[2]
   return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
 end
--- How many tasks may be taken from the queue now, and after how many milliseconds to look again if none.
 local function startsOf(key, queue, time)
   local rule = redis.call('HGET', key, queue)
   if not rule then return math.huge, 0 end
   local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
   most, every = tonumber(most or 0), tonumber(every or 0)
-  if paused == '1' then return 0, 1000 end
+  if paused == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
     starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
-    if starts == 0 then return 0, 250 end
+    if starts == 0 then return 0, FULL_MS end
   end
   if every > 0 then
     local first, now = nextStart(key, queue, every, time)
     starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
     if starts == 0 then waitMs = math.ceil((first - now) / 1000) end
-    if starts == 0 and every < 100000 then waitMs = math.max(waitMs, 50) end
+    if starts == 0 and every < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
   end
   return starts, waitMs
 end
--- Counts taken messages, so that an operator can say how fast a queue is. Older workers do not count.
 local function countTaken(key, queue, count)
   redis.call('HINCRBY', key .. ':taken', queue, count)
 end
--- Notes the messages that were taken, by their tags in the hash book.
 local function noteStarts(key, queue, time, book, tags)
   local rule = redis.call('HGET', key, queue)
   if not rule or #tags == 0 then return end
@@ -226,11 +225,11 @@ local function noteStarts(key, queue, time, book, tags)
   if most > 0 then
     local places = key .. ':places:' .. queue
     for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
-    redis.call('EXPIRE', places, 604800)
+    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
   end
   if every > 0 then
     local first = nextStart(key, queue, every, time) + #tags * every
-    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', 604800)
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
 """
@@ -240,7 +239,7 @@ HELD_ONLY_ARGUMENT = "arpeggio_held_only"
 SCHEDULE_LUA = r"""
 local function ring(bell)
   redis.call('LPUSH', bell, '1')
-  redis.call('LTRIM', bell, 0, 63)
+  redis.call('LTRIM', bell, 0, 64 - 1)
 end
 
 local prefix = ARGV[1]

@@ -14,6 +14,7 @@ import { mutableSpecKeys } from '#core/resources/workflow.ts';
 import { buildChartReadme } from './chart-readme.ts';
 import { buildGrafanaBoard } from './grafana-board.ts';
 import { buildLauncherValues, launcherValuesPath } from './launcher-values.ts';
+import { buildLuaScripts, luaScriptsPath } from './lua-scripts.ts';
 import { buildMetricsPage } from './metrics-page.ts';
 import { buildReferencePage } from './reference-page.ts';
 import { buildUserRoles, userRolesPath } from './user-roles.ts';
@@ -34,6 +35,7 @@ export function buildGeneratedFiles(): ReadonlyMap<string, string> {
   files.set('docs/metrics.md', buildMetricsPage());
   files.set('charts/arpeggio/files/grafana-dashboard.json', buildGrafanaBoard());
   files.set(launcherValuesPath, buildLauncherValues());
+  files.set(luaScriptsPath, buildLuaScripts());
   files.set(userRolesPath, buildUserRoles());
   return files;
 }

@@ -20,13 +20,13 @@ import { booksPrefix } from '#core/connection/amqp-broker.ts';
 import { goneValue, otherRefusals, refusalsOfStores } from '#core/connection/value-store-refusals.ts';
 import { valueVolumePath, volumeTroubles } from '#core/connection/value-volume.ts';
 import { routeAttribute } from '#core/from-celery/declared-options.ts';
-import { trafficFunctions } from '#core/traffic/traffic-script.ts';
 import { recordBytesKey, recordKey, writeNotesScript } from '#io/attempts/attempt-record.ts';
 import { BrokerKeys, DEAD_LETTERS } from '#io/brokers/broker-keys.ts';
 import { REPORTED } from '#io/brokers/redis/celery-books.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
 import { scheduleScript } from '#io/brokers/redis/schedule-script.ts';
 import { leftValuesKey, valueRunsKey, volumeTroubleKey, volumeTroubleMs } from '#io/values/redis/value-books.ts';
+import { luaOfLauncher } from './lua-scripts.ts';
 
 export const launcherValuesPath = 'python/arpeggio_launcher/shared_with_operator.py';
 
@@ -130,9 +130,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MOST_WAITING_NOTES: noteLimits.waiting,
     WRITE_NOTES_LUA: writeNotesScript,
   },
-  'The functions with which all workers keep the limits of queues (core/traffic/traffic-script.ts)': {
-    QUEUE_RULES_LUA: trafficFunctions,
-  },
+  'The scripts that both runtimes call (scripts/generated/lua-scripts.ts)': luaOfLauncher(),
   'Messages that wait for their eta (io/brokers/redis/schedule-script.ts)': {
     HELD_ONLY_ARGUMENT: heldOnlyArgument,
     SCHEDULE_LUA: scheduleScript,

@@ -5,7 +5,7 @@ import { redisScript, type RedisScript } from '../../redis/redis-script.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { attemptKey, endsWithResult, messageId } from '../message-text.ts';
 import { answered } from '../redis/answered.ts';
-import { trafficFunctions } from '#core/traffic/traffic-script.ts';
+import { queueRulesLua } from '../lua-scripts.ts';
 
 /** A message under the tag by which this worker has it, or wants to have it. */
 export interface TaggedMessage {
@@ -36,7 +36,7 @@ const verdicts = ['Run', 'Withdrawn', 'Copy', 'Ended', 'Shut', 'Unsure'] as cons
  * entry, its queue, and `Again`, `First` or `New`. A message that comes for the `First` time although its task has ended
  * is `Unsure`: it is either a `New` call with the same id, or its connection broke and its copy has overtaken it.
  */
-const enterAll = redisScript(`${trafficFunctions}
+const enterAll = redisScript(`${queueRulesLua}
 local time = redis.call('TIME')
 local score = time[1] .. '.' .. string.format('%06d', time[2])
 local hasAny = redis.call('EXISTS', KEYS[4], KEYS[5], KEYS[6], KEYS[7]) > 0

@@ -1,5 +1,4 @@
-import { ring } from './scripts.ts';
-import { trafficFunctions } from '#core/traffic/traffic-script.ts';
+import { queueRulesLua, ringLua } from '../lua-scripts.ts';
 
 /**
  * A busy worker that makes room for a suspect has to repeat this within that time. After that another worker may do it.
@@ -40,7 +39,7 @@ const LONGEST_CLOSED_MS = 10_000;
  * - for each queue with rules how many tasks may still be taken now, and if none, after how many milliseconds to look.
  * - the weight of each queue that has one.
  */
-export const claimScript = `${ring}${trafficFunctions}
+export const claimScript = `${ringLua}${queueRulesLua}
 local most, head, number, busy = tonumber(ARGV[1]), ARGV[2], tonumber(ARGV[3]), tonumber(ARGV[4])
 local time = redis.call('TIME')
 local answer, suspects, n, scores, books = {}, {}, 0, {}, {}

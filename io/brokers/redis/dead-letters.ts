@@ -4,7 +4,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { KeptLetters } from '../queue-contents.ts';
 import { answered } from './answered.ts';
 import { entryScript, takeEntry } from './list-contents.ts';
-import { ring } from './scripts.ts';
+import { ringLua } from '../lua-scripts.ts';
 
 /**
  * Puts the message of a dead letter into a queue. It keeps its id and all that its sender wrote. What it did to workers is
@@ -41,7 +41,7 @@ const sendAgainScript = entryScript(
     redis.call('LPUSH', KEYS[2], body .. rest)
     if KEYS[3] then ring(KEYS[3]) end
 `,
-  ring,
+  ringLua,
 );
 
 export interface DeadLetterPlace {

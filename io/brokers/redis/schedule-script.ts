@@ -1,6 +1,6 @@
 import { BrokerKeys, MARKED_SECONDS } from '../broker-keys.ts';
 import { MESSAGES_A_CALL, REVOKED_MS, scheduleFunctions } from './schedule-functions.ts';
-import { ring } from './scripts.ts';
+import { ringLua } from '../lua-scripts.ts';
 
 /** One call stops after about so many bytes. */
 const BYTES_A_CALL = 2 * 1024 * 1024;
@@ -24,7 +24,7 @@ const keys = new BrokerKeys('');
  * Two messages with the same id and the same `copy` are one. A message without a list belongs to RabbitMQ: `release` lends
  * it to the caller, who sends it and then calls `confirm`.
  */
-export const scheduleScript = `${ring}${scheduleFunctions}
+export const scheduleScript = `${ringLua}${scheduleFunctions}
 local operations = {}
 
 -- The two keys of the worker's books, then for each message: queue, list, id, copy, tag (empty if it is not in the

@@ -1,19 +1,12 @@
 import { storeFunction } from '../../results/redis/store-script.ts';
-import { BELL_BYTES, DEAD_LETTERS } from '../broker-keys.ts';
-
-/** Wakes one idle worker of a queue. */
-export const ring = `
-local function ring(bell)
-  redis.call('LPUSH', bell, '1')
-  redis.call('LTRIM', bell, 0, ${BELL_BYTES - 1})
-end
-`;
+import { DEAD_LETTERS } from '../broker-keys.ts';
+import { ringLua } from '../lua-scripts.ts';
 
 /**
  * Publishes all messages or none, since a refused caller repeats the whole call. ARGV: for each message its list, its
  * queue's bell and its text.
  */
-export const publishScript = `${ring}
+export const publishScript = `${ringLua}
 for i = 1, #ARGV, 3 do
   redis.call('LLEN', ARGV[i])
   redis.call('LLEN', ARGV[i + 1])
@@ -37,7 +30,7 @@ return #ARGV / 3
  *   messages (list, bell, text)   results (all keys, then all texts)   dead letters (list, text, queue)   tags to release
  * Only the letter of a failed task names its queue, which says whether it is kept.
  */
-export const settleScript = `${ring}${storeFunction}
+export const settleScript = `${ringLua}${storeFunction}
 local publications, results, dead, tags = tonumber(ARGV[4]), tonumber(ARGV[5]), tonumber(ARGV[6]), tonumber(ARGV[7])
 local firstResult = 8 + publications * 3
 local firstDead = firstResult + results * 2
@@ -96,7 +89,7 @@ return tags
  * key of its list has another type, a message stays in `unacked`, or it would be lost. KEYS: unacked, unacked_index.
  * ARGV: for each message its tag, its list, its queue's bell (empty: no worker waits for this list) and its text.
  */
-export const handBackScript = `${ring}
+export const handBackScript = `${ringLua}
 local moved, rung = 0, {}
 for i = 1, #ARGV, 4 do
   local length = redis.pcall('LLEN', ARGV[i + 1])

@@ -3,13 +3,13 @@ import { storedText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
-import { ring } from './scripts.ts';
+import { ringLua } from '../lua-scripts.ts';
 
 /**
  * Stores rules, and wakes one worker of each queue, which may take messages now. KEYS: the rules, the kept failures.
  * ARGV: for each queue its name, its bell, and its value in each key, or nothing.
  */
-const writeAll = redisScript(`${ring}
+const writeAll = redisScript(`${ringLua}
 for i = 1, #ARGV, 4 do
   for k = 1, 2 do
     if ARGV[i + 1 + k] == '' then redis.call('HDEL', KEYS[k], ARGV[i])

@@ -1,28 +1,21 @@
-import { CATCH_UP_MS } from './traffic-rules.ts';
+-- The rules of core/traffic/traffic-rules.ts, for the scripts that take messages. `key` is the hash of the rules
+-- (`rulesText`). The places of tasks at workers are in a sorted set for each queue. A place counts while its message is
+-- recorded as taken, so no crash leaves a place occupied.
 
-/** How soon to look again at a queue that is paused or full. Who ends a task takes the next one without looking. */
-const PAUSED_MS = 1_000;
-const FULL_MS = 250;
-/**
- * How many places of a full queue are checked at a time, those first that were not checked for longest. To check
- * thousands whenever a task ends would keep the server busy.
- */
-const CHECKED_PLACES = 200;
-/** Long enough to outlive any rule that is in use. */
-const KEPT_SECONDS = 7 * 86_400;
+-- How soon to look again at a queue that is paused or full. Who ends a task takes the next one without looking.
+local PAUSED_MS, FULL_MS = 1000, 250
+-- How many places of a full queue are checked at a time, those first that were not checked for longest. To check
+-- thousands whenever a task ends would keep the server busy.
+local CHECKED_PLACES = 200
+-- Long enough to outlive any rule that is in use.
+local RULES_KEPT_SECONDS = 7 * 86400
 
-/**
- * The rules of `core/traffic/traffic-rules.ts` for use in other scripts. `key` is the hash of the rules (`rulesText`).
- * The places of tasks at workers are in a sorted set for each queue. A place counts while its message is recorded as
- * taken, so no crash leaves a place occupied.
- */
-export const trafficFunctions = `
 local function countPlaces(places, most, time)
   local count = redis.call('ZCARD', places)
   if count < most then return count end
   local checked = {}
-  for _, place in ipairs(redis.call('ZRANGE', places, 0, ${CHECKED_PLACES - 1})) do
-    local book, tag = string.match(place, '^([^\\n]*)\\n(.*)')
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+    local book, tag = string.match(place, '^([^\n]*)\n(.*)')
     -- With a mark, a Celery worker alone has the message, no longer RabbitMQ.
     if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
       redis.call('ZREM', places, place)
@@ -35,36 +28,40 @@ local function countPlaces(places, most, time)
   if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
   return count
 end
+
 local function nextStart(key, queue, every, time)
-  local burst = math.max(1, math.floor(${CATCH_UP_MS * 1_000} / every))
+  local burst = math.max(1, math.floor(CATCH_UP_MS * 1000 / every))
   local now = time[1] * 1000000 + time[2]
   return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
 end
+
 -- How many tasks may be taken from the queue now, and after how many milliseconds to look again if none.
 local function startsOf(key, queue, time)
   local rule = redis.call('HGET', key, queue)
   if not rule then return math.huge, 0 end
   local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
   most, every = tonumber(most or 0), tonumber(every or 0)
-  if paused == '1' then return 0, ${PAUSED_MS} end
+  if paused == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
     starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
-    if starts == 0 then return 0, ${FULL_MS} end
+    if starts == 0 then return 0, FULL_MS end
   end
   if every > 0 then
     local first, now = nextStart(key, queue, every, time)
     starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
     if starts == 0 then waitMs = math.ceil((first - now) / 1000) end
-    if starts == 0 and every < ${CATCH_UP_MS * 1_000} then waitMs = math.max(waitMs, ${CATCH_UP_MS / 2}) end
+    if starts == 0 and every < CATCH_UP_MS * 1000 then waitMs = math.max(waitMs, CATCH_UP_MS / 2) end
   end
   return starts, waitMs
 end
+
 -- Counts taken messages, so that an operator can say how fast a queue is. Older workers do not count.
 local function countTaken(key, queue, count)
   redis.call('HINCRBY', key .. ':taken', queue, count)
 end
--- Notes the messages that were taken, by their tags in the hash book.
+
+-- Notes the messages that were taken, by their tags in the hash `book`.
 local function noteStarts(key, queue, time, book, tags)
   local rule = redis.call('HGET', key, queue)
   if not rule or #tags == 0 then return end
@@ -72,12 +69,11 @@ local function noteStarts(key, queue, time, book, tags)
   most, every = tonumber(most or 0), tonumber(every or 0)
   if most > 0 then
     local places = key .. ':places:' .. queue
-    for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\\n' .. tag) end
-    redis.call('EXPIRE', places, ${KEPT_SECONDS})
+    for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
+    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
   end
   if every > 0 then
     local first = nextStart(key, queue, every, time) + #tags * every
-    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', ${KEPT_SECONDS})
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
-`;

@@ -1,0 +1,49 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
+import { BELL_BYTES } from '#io/brokers/broker-keys.ts';
+import { ROOT } from '../command.ts';
+
+export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
+
+/** The scripts that both runtimes call. `queueRules` is `queueRulesLua` in TypeScript and `QUEUE_RULES_LUA` in Python. */
+const shared: Readonly<Record<string, string>> = {
+  queueRules: 'io/brokers/queue-rules.lua',
+};
+
+/** Functions that scripts in TypeScript's strings begin with. */
+const parts: Readonly<Record<string, string>> = {
+  ring: 'io/brokers/redis/ring.lua',
+};
+
+/** A script may use these names: their values are put in. */
+const constants: Readonly<Record<string, number>> = { BELL_BYTES, CATCH_UP_MS };
+
+/** The text that Redis gets. A line `--include PATH` stands for that file. Comments would only make each pod larger. */
+function scriptIn(path: string): string {
+  const lines = readFileSync(path, 'utf8')
+    .split('\n')
+    .flatMap((line) => {
+      const included = /^--include (.+)$/.exec(line)?.[1];
+      if (included !== undefined) return [scriptIn(join(dirname(path), included)).trim()];
+      return /^\s*(?:--|$)/.test(line) ? [] : [line];
+    });
+  return `\n${lines.join('\n')}\n`.replaceAll(/\b[A-Z_]{4,}\b/g, (name) => String(constants[name] ?? name));
+}
+
+/** The scripts as a module, because a bundle has no files beside it. */
+export function buildLuaScripts(): string {
+  const exports = Object.entries({ ...shared, ...parts }).map(([name, path]) => {
+    return `/** ${path} */\nexport const ${name}Lua: string =\n  ${JSON.stringify(scriptIn(join(ROOT, path)))};\n`;
+  });
+  return ['// Made by npm run generate from the files that it names; do not edit.\n', ...exports].join('\n');
+}
+
+/** The scripts for the launcher, by their names in Python. */
+export function luaOfLauncher(): Readonly<Record<string, string>> {
+  const entries = Object.entries(shared).map(([name, path]) => [
+    `${name.replaceAll(/[A-Z]/g, '_$&').toUpperCase()}_LUA`,
+    scriptIn(join(ROOT, path)),
+  ]);
+  return Object.fromEntries(entries) as Record<string, string>;
+}
