@@ -175,6 +175,9 @@ export const workerPoolReadyReasons = {
   PoolMissing: 'The image cannot load spec.celery.pool: gevent or eventlet is not installed, say.',
   DevicesUnknown: 'accelerator.perTask needs the UUIDs of the MIG devices, and nvidia-smi does not list them.',
   AppNotImportable: 'The Celery app of spec.celery.app cannot be imported; the message says why.',
+  CertificateRefused:
+    'A Celery pod refuses the certificate of a server of its connection, and waits: it is for another host, say.',
+  QueueIsStream: 'A queue of a Celery pool is a stream of RabbitMQ, which cannot hold tasks. The pods wait.',
   WorkerNotOnline:
     'A pod runs, and no worker in it has come online for a minute: the image is not made FROM the Arpeggio worker image, say.',
   AnnotationNotAllowed: 'spec.podAnnotations has an annotation that the administrator did not allow.',

@@ -12,6 +12,8 @@ const launcherReasons: ReadonlySet<string> = new Set<WorkerPoolReadyReason>([
   'PoolMissing',
   'DevicesUnknown',
   'AppNotImportable',
+  'CertificateRefused',
+  'QueueIsStream',
 ]);
 
 /** A worker reports a second after its start, or later if it has much to load. */

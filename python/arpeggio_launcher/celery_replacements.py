@@ -34,7 +34,7 @@ from .large_values.results import LargeResults, mark_reference
 from .message_origin import note_origin
 from .on_rabbitmq.existing_queues import ExistingQueues
 from .on_rabbitmq.intake import RabbitIntake
-from .on_rabbitmq.new_servers import counts_by_queue, make_exclusive
+from .on_rabbitmq.new_servers import make_exclusive
 from .on_rabbitmq.send_anew import note_sent_anew, return_or_send_anew
 from .on_redis.free_slots import FreeSlots
 from .on_redis.intake import RedisIntake
@@ -209,7 +209,8 @@ def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:
     yield wrap('celery.worker.request:Request.reject', intake.held.expect_rejection)
     yield wrap('kombu.transport.pyamqp:Message.ack', intake.held.acknowledge)
     yield wrap('kombu.transport.pyamqp:Message.reject', intake.held.reject)
-    yield wrap('kombu.transport.pyamqp:Transport.qos_semantics_matches_spec', counts_by_queue)
+    # See `on_rabbitmq/prefetch_count.py`.
+    yield wrap('kombu.transport.pyamqp:Transport.qos_semantics_matches_spec', lambda *_: True)
     yield wrap('kombu.pidbox:Mailbox.get_queue', make_exclusive)
     yield wrap('kombu.pidbox:Mailbox.get_reply_queue', make_exclusive)
     yield rely_on('kombu:Consumer._basic_consume')

@@ -2,22 +2,39 @@
 
 RabbitMQ refuses such a declaration, and Celery's worker would end at each start. Taking from the queue and sending to
 it work with any arguments. The pool's condition SettingsSafe names the difference, because clients still fail.
+Only a stream is refused: it would give each task to every pod, and none that was sent before the pod began to listen.
 """
 
 from __future__ import annotations
 
 import contextlib
+import functools
 import re
-from typing import Any, Callable
+from typing import Any, Callable, Mapping, NamedTuple
 
-from amqp.exceptions import PreconditionFailed
+from amqp.exceptions import ChannelError, PreconditionFailed
+from celery.worker.state import maybe_shutdown
 from kombu.transport.pyamqp import Channel
 
+from ..lasting_refusal import refuse_while
 from ..lease import Lease
 from ..pod_status import log
 
 DIFFERENCE = re.compile(r"inequivalent arg '([^']*)' for queue .*: received (.*) but current is (.*)", re.DOTALL)
 TYPED_VALUE = re.compile(r"the value ('.*') of type '\w+'")
+TYPE = 'x-queue-type'
+# RabbitMQ compares fewer than these before the type.
+MOST_ARGUMENTS = 20
+
+Arguments = Mapping[str, Any]
+
+
+class Difference(NamedTuple):
+    """The values are in quotes, or `none`."""
+
+    name: str
+    ours: str
+    theirs: str
 
 
 class ExistingQueues:
@@ -30,22 +47,17 @@ class ExistingQueues:
         # kombu names all options. Queues for remote control and events belong to one worker.
         if args or not queue or any(options.get(name) for name in ('passive', 'exclusive', 'auto_delete')):
             return declare(channel, *args, **options)
-        # A refusal closes the channel, which would lose its consumers, its prefetch count and its messages.
-        spare = channel.connection.channel()
-        try:
-            declared = declare(spare, **{**options, 'nowait': False})
-        except PreconditionFailed as error:
-            found = DIFFERENCE.search(str(error))
-            if not found:
-                raise
-            ours, theirs = (TYPED_VALUE.sub(r'\1', each) for each in (found[2], found[3]))
-            self._note(queue, f'{queue} ({found[1]} is {ours} in the app and {theirs} in RabbitMQ)')
-            return declare(channel, queue=queue, passive=True, nowait=options.get('nowait', False))
-        finally:
-            with contextlib.suppress(Exception):
-                spare.close()
-        self._note(queue, None)
-        return declared
+        attempt = functools.partial(_declare_aside, declare, channel, options)
+        arguments = options.get('arguments') or {}
+        answer = attempt(arguments)
+        if queue in self._lease.pod.queues and _is_stream(attempt, arguments, answer):
+            refuse_while(self._lease.pod, 'QueueIsStream', lambda: _trouble_with(queue, attempt, arguments))
+            answer = attempt(arguments)
+        if not isinstance(answer, Difference):
+            self._note(queue, None)
+            return answer
+        self._note(queue, f'{queue} ({answer.name} is {answer.ours} in the app and {answer.theirs} in RabbitMQ)')
+        return declare(channel, queue=queue, passive=True, nowait=options.get('nowait', False))
 
     def _note(self, queue: str, difference: str | None) -> None:
         if difference == self._differences.get(queue):
@@ -57,3 +69,47 @@ class ExistingQueues:
             del self._differences[queue]
         # A new dictionary, since another thread may be writing the report.
         self._lease.concerns = {**self._lease.concerns, 'QueueArgumentsDiffer': sorted(self._differences.values())[:5]}
+
+
+def _declare_aside(declare: Callable[..., Any], channel: Channel, options: Arguments, arguments: Arguments) -> Any:
+    """Returns RabbitMQ's answer, or a `Difference`."""
+    # A refusal closes the channel, which would lose its consumers, its prefetch count and its messages.
+    spare = channel.connection.channel()
+    try:
+        return declare(spare, **{**options, 'arguments': arguments, 'nowait': False})
+    except PreconditionFailed as error:
+        found = DIFFERENCE.search(str(error))
+        if not found:
+            raise
+        return Difference(found[1], *(TYPED_VALUE.sub(r'\1', each) for each in (found[2], found[3])))
+    finally:
+        with contextlib.suppress(Exception):
+            spare.close()
+
+
+def _is_stream(attempt: Callable[[Arguments], Any], arguments: Arguments, answer: object) -> bool:
+    """RabbitMQ tells the type of a queue only in a refusal, and only if the arguments before it are right."""
+    for _ in range(MOST_ARGUMENTS):
+        if not isinstance(answer, Difference):
+            return arguments.get(TYPE) == 'stream'
+        if answer.name == TYPE or not answer.name.startswith('x-'):
+            return answer.theirs == "'stream'"
+        value = answer.theirs.strip("'")
+        arguments = {name: each for name, each in arguments.items() if name != answer.name}
+        if answer.theirs != 'none':
+            arguments[answer.name] = int(value) if value.isdigit() else value
+        try:
+            answer = attempt(arguments)
+        except ChannelError:  # The value has another type, or the account may not use the exchange that it names.
+            return False
+    return False
+
+
+def _trouble_with(queue: str, attempt: Callable[[Arguments], Any], arguments: Arguments) -> str | None:
+    maybe_shutdown()
+    if not _is_stream(attempt, arguments, attempt(arguments)):
+        return None
+    return (
+        f'the queue {queue} is a stream, which gives each task to every pod, and none to a pod that starts later: '
+        'delete it in RabbitMQ and let the app declare a classic or a quorum queue, or take it out of spec.queues'
+    )

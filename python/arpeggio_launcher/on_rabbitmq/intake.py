@@ -1,6 +1,6 @@
 """Lets RabbitMQ send only what this worker has a free slot for.
 
-The prefetch count cannot say that: it may count for each queue, and it does not know of tasks that go on after a lost
+The prefetch count cannot say that: it counts for each queue, and it does not know of tasks that go on after a lost
 connection. So a worker without a free slot stops listening if that lasts, and gives back what it has too much.
 """
 
@@ -26,6 +26,7 @@ from ..running_tasks import snapshot_of
 from ..servers import REDIS_ERRORS
 from ..suspects.isolation import Isolation
 from .held_messages import HeldMessages, Verdict, entry_of, may_be_repeated_call, tag_of
+from .prefetch_count import PrefetchCount
 from .subscriptions import Subscriptions
 
 # New servers drop a message of a quorum queue after twenty returns.
@@ -69,6 +70,7 @@ class RabbitIntake(Intake):
         self._subscriptions = Subscriptions(None, self._limits)
         start(step, consumer)
         self._subscriptions.consumer = consumer.task_consumer
+        consumer.qos = PrefetchCount(consumer.qos, self._subscriptions, self._pod.slots * self._pod.prefetch)
         consumer.timer.call_after(TEND_SECONDS, self._tend, (self._subscriptions,))
 
     def settle_broken_connection(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:

@@ -1,0 +1,47 @@
+"""Keeps a pod from working while a server is unfit, and lets its pool name the cause without a crash loop.
+
+The operator hears a pod that is not online only through the last words of its container. So the container ends once,
+and its next start waits.
+"""
+
+from __future__ import annotations
+
+import atexit
+import contextlib
+import os
+import time
+from typing import Callable
+
+from .pod import Pod
+from .pod_status import log, refuse
+from .shared_with_operator import UNFIT_EXIT_CODE
+
+# A volume of the pod, which outlives the container.
+MARKS_FOLDER = '/tmp'
+LOOK_SECONDS = 3
+
+
+def refuse_while(pod: Pod, reason: str, find_trouble: Callable[[], str | None]) -> None:
+    """Returns when there is no trouble. The reason becomes that of the pool's condition Ready."""
+    mark = os.path.join(MARKS_FOLDER, f'arpeggio-{pod.uid}-{reason}')
+    has_told = _take(mark)
+    trouble, logged = find_trouble(), None
+    if trouble and not has_told:
+        # Without a mark, every start would end.
+        with contextlib.suppress(OSError), open(mark, 'x'):
+            atexit.register(os._exit, UNFIT_EXIT_CODE)  # The program of Celery 5.2 forgets the code of its worker.
+            refuse(reason, trouble)
+    while trouble:
+        if trouble != logged:
+            log(f'the pod waits, because {trouble}')
+        time.sleep(LOOK_SECONDS)
+        trouble, logged = find_trouble(), trouble
+
+
+def _take(mark: str) -> bool:
+    """If the kubelet ends the container that waits, the next one has to tell the cause again."""
+    try:
+        os.remove(mark)
+    except OSError:
+        return False
+    return True

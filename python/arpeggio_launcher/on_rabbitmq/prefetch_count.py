@@ -1,0 +1,54 @@
+"""A prefetch count for each queue, on every server: quorum queues and new servers refuse one for all queues together.
+
+Such a count is fixed when the worker begins to listen. Celery raises it for each message that it keeps without running
+it, until an eta or for a rate limit, and these messages would stop their queue. So the worker listens anew: what it has
+by then no longer counts.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from typing import Any
+
+from kombu.common import QoS
+
+from ..servers import REDIS_ERRORS
+from .subscriptions import Subscriptions
+
+
+class PrefetchCount(QoS):
+    """Stands in for Celery's own. Its loop calls `update` whenever `prev` differs from `value`."""
+
+    prev: int | None
+
+    def __init__(self, own: QoS, subscriptions: Subscriptions, most: int) -> None:
+        super().__init__(own.callback, own.value)
+        self.max_prefetch = getattr(own, 'max_prefetch', None)
+        self._subscriptions = subscriptions
+        self._most = most
+        # Celery before 5.7 begins with less after a lost connection, and raises it as the running tasks end.
+        self._count: int = own.value
+        self._has_kept_more = False
+
+    def increment_eventually(self, n: int = 1) -> Any:
+        before = self.value
+        if super().increment_eventually(n) > before:
+            # The value may be the same again when the loop looks, because another message has become due.
+            self._has_kept_more, self.prev = True, None
+        return self.value
+
+    def set(self, pcount: int) -> int:
+        return pcount
+
+    def update(self) -> None:
+        count = min(self.value, self._most)
+        must_listen_anew = count > self._count or (self._has_kept_more and self.value > self._most)
+        self._has_kept_more, self.prev = False, self.value
+        if count > self._count:
+            self.callback(prefetch_count=count)
+            self._count = count
+        if must_listen_anew and not self._subscriptions.is_stopped:
+            for queue in list(self._subscriptions.consumer._active_tags):
+                self._subscriptions.leave(queue)
+            with contextlib.suppress(*REDIS_ERRORS):  # The intake tries again.
+                self._subscriptions.listen()
