@@ -43,7 +43,13 @@ export function connectFailures<Address extends { readonly host: string }>(
       says: ({ host }) => `the host name ${host} is not known: check its spelling, and that the Service exists`,
     },
     {
-      fits: /CERT|SELF_SIGNED|certificate|ALTNAME/,
+      fits: /ALTNAME|does not match certificate's altnames/,
+      reason: 'Unreachable',
+      says: (address, said) =>
+        `the certificate of ${at(address)} is for another host (${said.replace(/^.*?altnames: /, '')}): use a name of the certificate, in the connection and in what Sentinels announce, or give the server a certificate for that host`,
+    },
+    {
+      fits: /CERT|SELF_SIGNED|certificate/,
       reason: 'Unreachable',
       says: (address, said) =>
         // Cuts Node's advice to use one of its options, which cannot be set here.

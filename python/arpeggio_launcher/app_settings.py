@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import ssl
 from typing import Any
 from urllib.parse import unquote
 
@@ -13,7 +12,6 @@ from celery.app.utils import Settings
 from .pod import Pod
 from .pod_status import log
 from .servers import Servers, places_in
-from .trusted_authorities import TrustedAuthorities
 
 # kombu would hand the message of a long task to another worker. The operator returns those of dead workers.
 TEN_YEARS_SECONDS = 315_360_000
@@ -25,7 +23,7 @@ PREFIX_KEYS = {'broker_transport_options': 'keyPrefix', 'result_backend_transpor
 class AppSettings:
     def __init__(self, pod: Pod, servers: Servers, books_name: str) -> None:
         self._servers = servers
-        self.replaced = {**_for_delivery(pod, servers), **_for_broker(pod, servers)}
+        self.replaced = {**_for_delivery(pod, servers), **_for_broker(servers)}
         # Dictionaries of which the application keeps its other entries.
         self.merged: dict[str, dict[str, Any]] = {'broker_transport_options': _broker_options(pod, servers, books_name)}
         results_options = dict(servers.results_sentinels, global_keyprefix=servers.results_prefix)
@@ -109,15 +107,10 @@ def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
     return settings
 
 
-def _for_broker(pod: Pod, servers: Servers) -> dict[str, Any]:
+def _for_broker(servers: Servers) -> dict[str, Any]:
     settings: dict[str, Any] = {}
-    if servers.broker_url.lower().startswith('amqps'):
-        ca_file = pod.ca_file()
-        settings['broker_use_ssl'] = {
-            'cert_reqs': ssl.CERT_REQUIRED,
-            'server_hostname': None,
-            'ca_certs': ca_file and TrustedAuthorities(ca_file),
-        }
+    if servers.rabbitmq_trust:
+        settings['broker_use_ssl'] = servers.rabbitmq_trust
     if servers.broker_sentinels and servers.sentinel_tls:
         settings['broker_use_ssl'] = servers.trust
     return settings

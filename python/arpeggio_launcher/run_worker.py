@@ -20,6 +20,7 @@ import arpeggio_celery
 from .app_routes import AppRoutes
 from .books_of_held_messages import open_books
 from .celery_replacements import replacements_for
+from .certificate_check import wait_for_right_certificates
 from .devices import Devices
 from .errbacks import let_tasks_be_errbacks
 from .eta_schedule.due_sender import DueSender
@@ -45,6 +46,7 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
     if pod.options.get('devices'):
         resource, count, per_task = pod.options['devices']
         signals.worker_process_init.connect(Devices(resource, count, per_task, os.environ).take_share, weak=False)
+    wait_for_right_certificates(pod)
     servers = Servers(pod, os.environ)
     os.environ.update(servers.variables())
     books = open_books(pod, servers)

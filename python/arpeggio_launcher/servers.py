@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import ssl
 from typing import Any, Mapping
 from urllib.parse import SplitResult, quote, unquote, urlencode, urlsplit
 
@@ -12,6 +13,7 @@ from redis.sentinel import Sentinel
 from .plain_url import plain_url
 from .pod import Pod
 from .shared_with_operator import RABBITMQ_BOOKS_PREFIX
+from .trusted_authorities import TrustedAuthorities
 
 # What a command raises while its Redis is away or refuses it.
 REDIS_ERRORS = (RedisError, OSError)
@@ -22,12 +24,16 @@ class Servers:
     def __init__(self, pod: Pod, env: Mapping[str, str]) -> None:
         self._pod = pod
         ca_file = pod.ca_file()
-        self.trust = {'ssl_cert_reqs': 'required', **({'ssl_ca_certs': ca_file} if ca_file else {})}
+        # Before its release 6, redis-py checks the host name only if it is told to.
+        self.trust: dict[str, Any] = {'ssl_cert_reqs': 'required', 'ssl_check_hostname': True}
+        if ca_file:
+            self.trust['ssl_ca_certs'] = ca_file
         self.sentinel_tls = pod.secret('sentinelTls').strip()
         # The Secret comes first, because the entrypoint of an image may have set these variables.
         self.broker_url = self._for_celery(pod.secret('broker') or env.get('CELERY_BROKER_URL') or '')
         self.results_url = self._for_celery(pod.secret('results') or env.get('CELERY_RESULT_BACKEND') or '')
         self.is_rabbitmq = self.broker_url.lower().startswith('amqp')
+        self.rabbitmq_trust = _rabbitmq_trust(ca_file) if self.broker_url.lower().startswith('amqps') else {}
         # Transport options of Celery. They are empty unless the URL names Sentinels.
         self.broker_sentinels = self._sentinel_options(self.broker_url, 'masterName')
         self.results_sentinels = self._sentinel_options(self.results_url, 'resultMasterName', 'masterName')
@@ -92,6 +98,12 @@ class Servers:
 
 def places_in(url: str) -> list[SplitResult]:
     return [urlsplit(each.strip()) for each in url.split(';') if each.strip()]
+
+
+def _rabbitmq_trust(ca_file: str | None) -> dict[str, Any]:
+    """py-amqp checks the host name only with `server_hostname`. For None, kombu takes that of the URL."""
+    authorities = ca_file and TrustedAuthorities(ca_file)
+    return {'cert_reqs': ssl.CERT_REQUIRED, 'server_hostname': None, 'ca_certs': authorities}
 
 
 def _names_sentinels(url: str) -> bool:

@@ -24,13 +24,16 @@ def test_sentinels_get_account_and_database_of_the_first_url(pod_with):
 
 def test_tls_always_checks_the_certificate(pod_with):
     servers = Servers(pod_with(broker='rediss://redis.invalid/0', results=REDIS), {})
-    assert servers.broker_url == 'rediss://redis.invalid/0?ssl_cert_reqs=required'
+    assert servers.broker_url == 'rediss://redis.invalid/0?ssl_cert_reqs=required&ssl_check_hostname=True'
 
 
 @pytest.mark.parametrize(
     ('given', 'plain'),
     [
-        ('rediss://r.invalid/1?ssl_cert_reqs=CERT_REQUIRED', 'rediss://r.invalid/1?ssl_cert_reqs=required'),
+        (
+            'rediss://r.invalid/1?ssl_cert_reqs=CERT_REQUIRED',
+            'rediss://r.invalid/1?ssl_cert_reqs=required&ssl_check_hostname=True',
+        ),
         ('redis://:p%40@r.invalid:6379//', 'redis://:p%40@r.invalid:6379/0'),
         ('redis://r.invalid/3/', 'redis://r.invalid/3'),
         ('pyamqp://me:pw@r.invalid//', 'amqp://me:pw@r.invalid//'),

@@ -15,6 +15,7 @@ from celery.beat import Scheduler, Service
 
 from ..app_import import find_app_or_refuse
 from ..app_settings import AppSettings
+from ..certificate_check import wait_for_right_certificates
 from ..image_check import refuse_release
 from ..pod import Pod
 from ..pod_status import clear_online_mark, log, refuse
@@ -34,6 +35,7 @@ STATE_FILE = 'celerybeat-schedule'
 
 def run_beat(pod: Pod, words: list[str]) -> Any:
     """`words` are those of a command `celery -A app beat …`. Returns what Celery's program returns."""
+    wait_for_right_certificates(pod)
     beat = _Beat(pod, app_name=words[1])
     replacements = list(beat.replacements())
     missing = missing_targets(replacements)
