@@ -123,9 +123,10 @@ test('a beat and a worker name a wrong certificate once, and the worker then wai
   const second = await launch();
   await expect.poll(() => second.output(), patiently).toContain('the pod waits, because the certificate');
   expect(await redis.keys('arp:[iw]:*')).toEqual([]);
-  const present = (files: TestCertificate) =>
-    redis.call('CONFIG', 'SET', 'tls-cert-file', files.certificate, 'tls-key-file', files.key);
-  onTestFinished(async () => void (await present({ ca, certificate, key })));
+  const present = async (files: TestCertificate): Promise<void> => {
+    await redis.call('CONFIG', 'SET', 'tls-cert-file', files.certificate, 'tls-key-file', files.key);
+  };
+  onTestFinished(() => present({ ca, certificate, key }));
   await present(makeCertificate());
   await expect.poll(() => second.output(), patiently).toContain('put its authority into the key ca.crt');
   await present(right);
