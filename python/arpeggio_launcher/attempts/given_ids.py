@@ -62,8 +62,10 @@ class ResultsOfGivenIds:
         if second_key is None:
             set_one(backend, key, value, *args)
             return
+        # From Celery 5.7 on, a failure may bring its own expiry. 0 means never.
+        expires = (backend.expires if not args or args[0] is None else args[0]) or None
         with backend.client.pipeline(transaction=False) as pipe:
-            pipe.set(second_key, value, ex=backend.expires or None).set(key, value, ex=backend.expires or None)
+            pipe.set(second_key, value, ex=expires).set(key, value, ex=expires)
             pipe.publish(key, value).execute()
         self._second_keys.pop(key, None)
 
