@@ -28,6 +28,7 @@ class Books:
     def __init__(self, client: Redis, prefix: str, pod: Pod, start: int, about: str) -> None:
         self.client = client
         self.prefix = prefix
+        self.start = start
         self.incarnation = f'{pod.uid}.{start}'
         self.name = ':'.join([pod.cluster, pod.namespace, pod.worker_pool, self.incarnation])
         # A hash of the messages by their tags, and a sorted set of the tags by the time at which each task began.

@@ -3,7 +3,7 @@
 Where several wrappers stand in one line, the first is called first. If a release lacks one of these names, the worker
 does not start, and its pool names it (`CeleryUnsupported`).
 
-Four attributes of single objects are replaced as well: `run` of each task (`large_values/arguments.py`, `errbacks.py`;
+Four attributes of single objects are replaced as well: `run` of each task (`task_wrappers.py`;
 `stand_ins/around_tasks.py` also wraps a task's own `__call__` and `before_start`),
 `store_result` of an app's own result store and `run` of `celery.accumulate` (`second_result_store.py`),
 `on_task_request` of the consumer (`on_rabbitmq/intake.py`), and its `timer` while the handler of a task is made
@@ -48,7 +48,6 @@ from .result_store import (
     retry_while_away,
 )
 from .running_tasks import keep_running_jobs, keep_running_requests
-from .second_result_store import SecondResultStore
 from .sentinel_failover import SentinelFailover
 from .stand_ins.added_members import add_to_own_chord
 from .stand_ins.around_tasks import replace_without_stand_ins, report_beside_result, retry_without_stand_ins
@@ -126,12 +125,11 @@ def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
         large = LargeResults(parts.values, parts.servers.results_prefix)
         yield wrap('celery.backends.redis:RedisBackend.store_result', large.store_by_reference)
         yield wrap('celery.backends.redis:RedisBackend._get_result_meta', given.mark_whole_value, mark_reference)
-    if parts.pod.keeps_result_store:
-        second = SecondResultStore(parts.servers, parts.settings.of_results)
+    second = parts.second_store
+    if second:
         yield wrap('celery.app.base:Celery._get_backend', second.also_store_here)
         yield change('celery.app.base:Celery.backend', second.used_by_carriers)
         yield wrap('celery.backends.base:Backend.chord_error_from_stack', second.note_failing_body)
-        yield wrap('celery.apps.worker:Worker.on_init_blueprint', second.copy_on_request)
         return
     prefix = prefix_that_celery_omits(parts.servers)
     if prefix:

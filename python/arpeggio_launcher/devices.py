@@ -12,10 +12,18 @@ import subprocess
 from typing import Mapping
 
 from billiard.process import current_process
+from celery import signals
 
+from .pod import Pod
 from .pod_status import refuse
 
 UUID_STARTS = ('GPU-', 'MIG-')
+
+
+def share_devices(pod: Pod) -> None:
+    if pod.options.get('devices'):
+        resource, count, per_task = pod.options['devices']
+        signals.worker_process_init.connect(Devices(resource, count, per_task, os.environ).take_share, weak=False)
 
 
 class Devices:

@@ -8,12 +8,11 @@ from __future__ import annotations
 import functools
 from typing import Any, Callable
 
-from celery import Task
+from celery import Celery, Task
 from celery.app.task import Context
 from celery.backends.base import Backend
 from celery.exceptions import ChordError
 from celery.utils.functional import arity_greater
-from celery.worker.worker import WorkController
 
 from .shared_with_operator import ERRBACK_HEADER
 
@@ -35,8 +34,8 @@ def call_with_own_exception(
     return call_errbacks(backend, request, _told(meta['result'], again['result'], hint), meta.get('traceback'))
 
 
-def let_tasks_be_errbacks(sender: WorkController, **_: object) -> None:
-    for task in sender.app.tasks.values():
+def let_tasks_be_errbacks(app: Celery) -> None:
+    for task in app.tasks.values():
         task.run = _run_as_errback(task)
 
 

@@ -11,6 +11,7 @@ from celery.worker.request import Request
 
 from .orders import Orders
 from .pod import Pod
+from .rate_limits import RateLimits
 from .suspects.isolation import Isolation
 
 
@@ -19,6 +20,7 @@ class Intake(ABC):
         self._pod = pod
         self._orders = orders
         self._isolation = isolation
+        self.rate_limits = RateLimits(pod, is_shutting_down, self.make_room)
 
     def is_closed(self) -> bool:
         """Whether the worker must not ask for messages now. Some pools would do so while they shut down."""
@@ -26,12 +28,19 @@ class Intake(ABC):
         return self._orders.must_rest() or self._isolation.needs_room() or is_full or is_shutting_down()
 
     def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
-        """Tasks that wait so that a suspect runs alone have not begun. Their messages come again after a reconnect."""
+        """Tasks that wait for a suspect or for their rate have not begun. A new connection brings them again."""
         requests, self._isolation.waiting = self._isolation.waiting, []
-        for request in requests:
+        for request in [*requests, *self.rate_limits.take_all()]:
             state.task_ready(request)
             self.give_up(request)
         return on_close(consumer)
+
+    def make_room(self, consumer: Consumer, change: int) -> None:
+        """Lets the worker hold one message more, or one less, because of a task that waits for its rate."""
+        if change > 0:
+            consumer.qos.increment_eventually()
+        else:
+            consumer.qos.decrement_eventually()
 
     @abstractmethod
     def give_up(self, request: Request) -> None:

@@ -15,19 +15,20 @@ from celery import signals
 from celery.worker.consumer import Consumer
 from celery.worker.worker import WorkController
 
-import arpeggio_celery
-
 from .app_routes import AppRoutes
 from .books_of_held_messages import open_books
 from .celery_replacements import replacements_for
+<<<<<<< HEAD
 from .certificate_check import wait_for_right_certificates
 from .devices import Devices
 from .errbacks import let_tasks_be_errbacks
+=======
+from .devices import share_devices
+>>>>>>> 6dd8925c (Free the slots of rate-limited tasks, and reach spawned processes)
 from .eta_schedule.due_sender import DueSender
 from .hang_guard import HangGuard
 from .image_check import refuse_release
 from .intake import is_shutting_down
-from .large_values.arguments import LargeArguments
 from .large_values.volume import Volume
 from .lease import RENEW_SECONDS
 from .pod import Pod
@@ -35,17 +36,16 @@ from .pod_status import clear_online_mark, log, mark_online
 from .replacing import missing_targets, replace_all
 from .running_tasks import has_task
 from .servers import REDIS_ERRORS, Servers
+from .spawned_processes import pass_on_launcher
 from .stall_watch import watch_for_stall
-from .stand_ins.around_tasks import stand_in_for_all_tasks
+from .task_wrappers import send_canvases, wrap_tasks
 from .unsafe_settings import concerns_of
 from .worker_parts import WorkerParts
 
 
 def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
     """`words` are those of a command `celery -A app worker …`. Returns what Celery's program returns."""
-    if pod.options.get('devices'):
-        resource, count, per_task = pod.options['devices']
-        signals.worker_process_init.connect(Devices(resource, count, per_task, os.environ).take_share, weak=False)
+    share_devices(pod)
     wait_for_right_certificates(pod)
     servers = Servers(pod, os.environ)
     os.environ.update(servers.variables())
@@ -58,6 +58,7 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
             refuse_release(f'has no {", ".join(missing)}, which the launcher needs')
         replace_all(replacements)
         _connect_signals(parts)
+        signals.celeryd_after_setup.connect(functools.partial(pass_on_launcher, books, words[1]), weak=False)
         sys.argv = command_of(pod, words)
         with contextlib.closing(parts.schedule):
             return celery_program.main()
@@ -80,10 +81,7 @@ def _connect_signals(parts: WorkerParts) -> None:
     signals.celeryd_init.connect(parts.settings.put, weak=False)
     # These two come after the application's own settings, and before the first report.
     signals.worker_init.connect(functools.partial(_find_concerns, parts), weak=False)
-    signals.worker_init.connect(LargeArguments(parts.values).give_to_all_tasks, weak=False)
-    signals.worker_init.connect(stand_in_for_all_tasks, weak=False)
-    signals.worker_init.connect(let_tasks_be_errbacks, weak=False)
-    signals.worker_init.connect(functools.partial(_send_canvases_to, parts.pod.options.get('canvasQueue')), weak=False)
+    signals.worker_init.connect(functools.partial(_prepare_worker, parts), weak=False)
     signals.worker_init.connect(parts.lease.loading.watch, weak=False)
     signals.worker_ready.connect(functools.partial(_go_online, parts), weak=False)
     signals.before_task_publish.connect(parts.record.open_parts.note_sent, weak=False)
@@ -99,10 +97,10 @@ def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> N
         log(f'the settings of the application could not be checked: {error!r}')
 
 
-def _send_canvases_to(queue: str | None, sender: WorkController, **_: object) -> None:
-    """An app that installs the package by itself keeps its own options."""
-    if queue and not arpeggio_celery.is_installed(sender.app):
-        arpeggio_celery.install(sender.app, queue=queue)
+def _prepare_worker(parts: WorkerParts, sender: WorkController, **_: object) -> None:
+    parts.intake.rate_limits.take_over(sender, int(sender.app.conf.worker_prefetch_multiplier or 0))
+    wrap_tasks(parts, sender.app)
+    send_canvases(parts, sender.app)
 
 
 def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:

@@ -9,7 +9,6 @@ from typing import Any, Callable
 from celery import Celery, current_task, states
 from celery.backends.base import Backend
 from celery.backends.redis import RedisBackend, SentinelBackend
-from celery.worker.worker import WorkController
 
 from .attempts.step_ids import is_carrier_id, step_id_of
 from .pod_status import log
@@ -70,9 +69,9 @@ class SecondResultStore:
         finally:
             self._failing_bodies.pop(task_id, None)
 
-    def copy_on_request(self, on_init: Callable[[WorkController], None], worker: WorkController) -> None:
+    def copy_on_request(self, app: Celery) -> None:
         """The operator asks for copies of the ends that it has stored (`core/celery/copy-request.ts`)."""
-        task = worker.app.tasks[COPY_RESULTS_TASK]
+        task = app.tasks[COPY_RESULTS_TASK]
         run = task.run
 
         @functools.wraps(run)
@@ -88,7 +87,6 @@ class SecondResultStore:
             return None
 
         task.run = run_or_copy
-        on_init(worker)
 
     def _copy(self, app: Celery, task_id: str) -> None:
         meta = self._store_of(app).get_task_meta(task_id, cache=False)

@@ -25,6 +25,7 @@ from .on_redis.intake import RedisIntake
 from .orders import Orders
 from .patient_sending import PatientSending
 from .pod import Pod
+from .second_result_store import SecondResultStore
 from .servers import Servers
 from .shared_with_operator import VOLUME_PATH
 from .suspects.admission import Admission
@@ -39,6 +40,7 @@ class WorkerParts:
         self.servers = servers
         self.guard = guard
         self.settings = AppSettings(pod, servers, books.name)
+        self.second_store = SecondResultStore(servers, self.settings.of_results) if pod.keeps_result_store else None
         self.locked_out = LockedOut()
         self.work = WorkDone()
         self.values = _value_store_of(pod)

@@ -3,19 +3,30 @@
 import base64
 import itertools
 import json
+import marshal
 import sys
 import zlib
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from types import ModuleType
-from typing import Dict, Optional
+from typing import Any, Dict, Optional, Tuple
+
+PROGRAM = sys._getframe().f_code
 
 
 class PackedModules:
     """Finds and loads modules by their paths, so that a traceback names file and line."""
 
-    def __init__(self, sources: Dict[str, str]) -> None:
+    def __init__(self, sources: Dict[str, str], compiled: Dict[str, bytes]) -> None:
         self.sources = sources
+        # Celery kills a process of its pool that needs more than a few seconds to start.
+        self.compiled = compiled
+
+    def __reduce__(self) -> Tuple[Any, ...]:
+        """A spawned process gets the modules by unpickling this (`arpeggio_launcher/spawned_processes.py`)."""
+        install = 'import marshal; exec(marshal.loads(program)); sys.meta_path.insert(0, PackedModules(*modules))'
+        names = {'__name__': 'spawned', 'program': marshal.dumps(PROGRAM), 'modules': (self.sources, self.compiled)}
+        return exec, (install, names)
 
     def path_of(self, name: str) -> Optional[str]:
         stem = name.replace('.', '/')
@@ -32,11 +43,14 @@ class PackedModules:
         return None
 
     def exec_module(self, module: ModuleType) -> None:
-        code = compile(self.get_source(module.__name__), self.path_of(module.__name__) or '', 'exec')
-        exec(code, module.__dict__)
+        name = module.__name__
+        if name not in self.compiled:
+            self.compiled[name] = marshal.dumps(compile(self.get_source(name), self.path_of(name) or '', 'exec'))
+        exec(marshal.loads(self.compiled[name]), module.__dict__)
 
 
-parts = list(itertools.takewhile(lambda word: not word.startswith('-'), sys.argv[1:]))
-del sys.argv[1 : 1 + len(parts)]
-sys.meta_path.insert(0, PackedModules(json.loads(zlib.decompress(base64.b64decode(''.join(parts))).decode())))
-import_module('arpeggio_launcher.__main__').main()
+if __name__ == '__main__':
+    parts = list(itertools.takewhile(lambda word: not word.startswith('-'), sys.argv[1:]))
+    del sys.argv[1 : 1 + len(parts)]
+    sys.meta_path.insert(0, PackedModules(json.loads(zlib.decompress(base64.b64decode(''.join(parts))).decode()), {}))
+    import_module('arpeggio_launcher.__main__').main()

@@ -10,8 +10,7 @@ import hashlib
 import re
 from typing import Any, Callable
 
-from celery import Task
-from celery.worker.worker import WorkController
+from celery import Celery, Task
 from kombu.message import Message
 from kombu.utils.json import loads
 
@@ -41,8 +40,8 @@ class LargeArguments:
     def __init__(self, store: ValueStore | None) -> None:
         self._store = store
 
-    def give_to_all_tasks(self, sender: WorkController, **_: object) -> None:
-        for task in sender.app.tasks.values():
+    def give_to_all_tasks(self, app: Celery) -> None:
+        for task in app.tasks.values():
             task.run = self._run_with_values(task)
 
     def resolve(self, given: object, mark: str, run: str) -> Any:

@@ -88,6 +88,9 @@ class RabbitIntake(Intake):
                 state.task_reserved(request)
         return closed
 
+    def make_room(self, consumer: Consumer, change: int) -> None:
+        """See `_pass_by_waiting`. A new subscription for each such task would bring a whole prefetch count each."""
+
     def give_up(self, request: Request) -> None:
         self.held.remove(request.message)
 
@@ -183,6 +186,7 @@ class RabbitIntake(Intake):
             with contextlib.suppress(*REDIS_ERRORS):
                 self._release_long_tasks()
                 self._look_at_waiting()
+                self._pass_by_waiting(subscriptions)
                 self._listen_if_free(subscriptions)
                 self._give_back_surplus()
                 if self._surplus:
@@ -202,6 +206,12 @@ class RabbitIntake(Intake):
         waiting, self._surplus, self._blocked = self._surplus + self._blocked, [], []
         for request, since in waiting:
             self._take(request, since)
+
+    def _pass_by_waiting(self, subscriptions: Subscriptions) -> None:
+        """Tasks that wait for their rate use up the prefetch count of their subscription, but not that of the next."""
+        if self.rate_limits.has_room():
+            for queue in filter(None, {subscriptions.queue_of(each.message) for each in self.rate_limits.waiting()}):
+                subscriptions.leave(queue)
 
     def _listen_if_free(self, subscriptions: Subscriptions) -> None:
         is_full, must_rest = self._is_full(), self._orders.must_rest()

@@ -1,8 +1,8 @@
 """A prefetch count for each queue, on every server: quorum queues and new servers refuse one for all queues together.
 
 Such a count is fixed when the worker begins to listen. Celery raises it for each message that it keeps without running
-it, until an eta or for a rate limit, and these messages would stop their queue. So the worker listens anew: what it has
-by then no longer counts.
+it until its eta, and these messages would stop their queue. So the worker listens anew: what it has by then no longer
+counts.
 """
 
 from __future__ import annotations

@@ -5,13 +5,12 @@ from __future__ import annotations
 import functools
 from typing import Any, Callable
 
-from celery import Task, states
+from celery import Celery, Task, states
 from celery.app.task import Context
 from celery.app.trace import task_has_custom
 from celery.backends.redis import RedisBackend
 from celery.canvas import Signature
 from celery.exceptions import Ignore, Retry
-from celery.worker.worker import WorkController
 from kombu.utils.uuid import uuid
 
 from ..shared_with_operator import ADDED_FIELD, CLEARED_FIELD, FOLLOWS_HEADER, REPLACES_HEADER
@@ -20,8 +19,8 @@ from .added_members import GATHERS_HEADER, has_added, leave_result_to_body
 from .own_ends import drop_own_end, with_own_end_held
 
 
-def stand_in_for_all_tasks(sender: WorkController, **_: object) -> None:
-    for task in sender.app.tasks.values():
+def stand_in_for_all_tasks(app: Celery) -> None:
+    for task in app.tasks.values():
         if task_has_custom(task, 'before_start'):
             task.before_start = _around(task, task.before_start, _with_placeholders)
         if task_has_custom(task, '__call__'):

@@ -1,11 +1,12 @@
 """The last look at a task before Celery's pool gets it, as in Arpeggio's own workers.
 
 A suspect runs alone. A task that has killed too many workers fails, with its errbacks and its chord, and is kept as a
-dead letter. A task that was cancelled while its message waited does not run.
+dead letter. A task that was cancelled while its message waited does not run. One with a `rate_limit` waits its turn.
 """
 
 from __future__ import annotations
 
+import contextlib
 from dataclasses import dataclass
 from typing import Any, Callable, NoReturn
 
@@ -63,6 +64,8 @@ class Admission:
             return False
         if self.withdrawals.includes(request):
             state.revoked.add(request.id)  # So Celery does not run it.
+        if not self._has_rate(worker, request):
+            return False
         suspicion = isolation.suspicion_in(headers)
         if suspicion or isolation.running or isolation.waiting:
             isolation.acquit_ended()
@@ -73,6 +76,19 @@ class Admission:
         if suspicion:
             isolation.running[request] = suspicion
         return True
+
+    def _has_rate(self, worker: WorkController, request: Request) -> bool:
+        """A task that waits for its rate is no suspect of a death. The rate also holds while Redis is away."""
+        limits = self.intake.rate_limits
+        may_begin = limits.may_begin(worker, request)
+        with contextlib.suppress(*REDIS_ERRORS):
+            if not may_begin:
+                self.books.note_waiting(self.intake.tag_of(request))
+            elif limits.has_waited(request):
+                self.books.note_begun(self.intake.tag_of(request))
+        if not may_begin:
+            limits.keep(worker, request)
+        return may_begin
 
     def _others_beside(self, request: Request) -> int:
         return sum(

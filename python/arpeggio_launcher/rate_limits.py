@@ -1,0 +1,108 @@
+"""Keeps `rate_limit` of tasks so that a task that waits for its rate takes no slot.
+
+Celery lets such tasks wait before the intake has seen them, and counts them among the messages that it has prefetched.
+A pool prefetches nothing, so a few of them would stop the worker. Here they wait after the intake, where the books have
+them, and each makes room for one more message. The token buckets are Celery's, so remote control still changes them.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from typing import Callable
+from weakref import WeakSet
+
+from celery.worker import state
+from celery.worker.consumer import Consumer
+from celery.worker.request import Request
+from celery.worker.worker import WorkController
+
+from .pod import Pod
+
+# Remote control may have raised the rate.
+LOOK_AGAIN_SECONDS = 1
+# Stands for a `worker_prefetch_multiplier` of 0, with which Celery holds any number of messages.
+LARGEST_MULTIPLIER = 1000
+
+
+class RateLimits:
+    def __init__(
+        self, pod: Pod, is_shutting_down: Callable[[], bool], make_room: Callable[[Consumer, int], None]
+    ) -> None:
+        self._pod = pod
+        self._is_shutting_down = is_shutting_down
+        self._make_room = make_room
+        self._is_on = False
+        # For so many waiting tasks the worker takes other messages.
+        self._room = 0
+        # By the name of the task, in the order of arrival.
+        self._lines: dict[str, deque[Request]] = {}
+        self._count = 0
+        self._with_token: WeakSet[Request] = WeakSet()
+        self._waited: WeakSet[Request] = WeakSet()
+
+    def take_over(self, worker: WorkController, multiplier: int) -> None:
+        """`multiplier` is the app's own. With it, Celery's worker would hold as many messages as this one may."""
+        self._is_on, worker.disable_rate_limits = not worker.disable_rate_limits, True
+        prefetch = self._pod.prefetch
+        self._room = self._pod.slots * (max(multiplier or LARGEST_MULTIPLIER, prefetch) + 1 - prefetch)
+
+    def may_begin(self, worker: WorkController, request: Request) -> bool:
+        """Takes a token if the task needs one. A revoked task will not run, so it needs none."""
+        bucket = worker.consumer.task_buckets[request.task.name] if self._is_on else None
+        if not bucket or request in self._with_token or request.id in state.revoked:
+            return True
+        if request.task.name in self._lines or not bucket.can_consume(1):
+            return False
+        self._with_token.add(request)
+        return True
+
+    def keep(self, worker: WorkController, request: Request) -> None:
+        """Frees the slot of the request. It goes to the worker again when it has its token."""
+        state.task_ready(request)
+        self._waited.add(request)
+        self._count += 1
+        if self._count <= self._room:
+            self._make_room(worker.consumer, 1)
+        name = request.task.name
+        line = self._lines.setdefault(name, deque())
+        line.append(request)
+        if len(line) == 1:
+            self._look_later(worker, name, line)
+
+    def has_waited(self, request: Request) -> bool:
+        return request in self._waited
+
+    def waiting(self) -> list[Request]:
+        return [request for line in list(self._lines.values()) for request in list(line)]
+
+    def has_room(self) -> bool:
+        return self._count < self._room
+
+    def take_all(self) -> list[Request]:
+        """For the end of a connection. The next one has a new prefetch count."""
+        requests, self._lines, self._count = self.waiting(), {}, 0
+        return requests
+
+    def _look_later(self, worker: WorkController, name: str, line: deque[Request]) -> None:
+        bucket = worker.consumer.task_buckets[name]
+        seconds = min(bucket.expected_time(1), LOOK_AGAIN_SECONDS) if bucket else 0
+        worker.consumer.timer.call_after(seconds, self._look, (worker, name, line))
+
+    def _look(self, worker: WorkController, name: str, line: deque[Request]) -> None:
+        while self._lines.get(name) is line and not self._is_shutting_down():
+            bucket = worker.consumer.task_buckets[name]
+            if bucket and not bucket.can_consume(1):
+                self._look_later(worker, name, line)
+                return
+            request = line.popleft()
+            if not line:
+                del self._lines[name]
+            self._release(worker, request)
+
+    def _release(self, worker: WorkController, request: Request) -> None:
+        self._count -= 1
+        if self._count < self._room:
+            self._make_room(worker.consumer, -1)
+        self._with_token.add(request)
+        state.task_reserved(request)
+        worker.process_task(request)

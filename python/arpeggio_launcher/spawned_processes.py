@@ -1,0 +1,84 @@
+"""Gives the launcher to processes of the pool prefork that are new interpreters, as with the start method `spawn`.
+
+A forked process inherits it. A spawned one has only what Celery pickles for it, so the launcher travels in there.
+"""
+
+from __future__ import annotations
+
+import functools
+import operator
+import os
+from typing import Any, Callable, Tuple
+
+from celery import Celery, signals
+from celery.app.trace import build_tracer
+from celery.app.utils import find_app
+from celery.worker.worker import WorkController
+
+from .books_of_held_messages import Books
+from .celery_replacements import replacements_for
+from .devices import share_devices
+from .hang_guard import HangGuard
+from .pod import Pod
+from .replacing import replace_all
+from .servers import Servers
+from .task_wrappers import send_canvases, wrap_tasks
+from .worker_parts import WorkerParts
+
+
+def pass_on_launcher(books: Books, app_name: str, instance: WorkController, **_: object) -> None:
+    """Hears `celeryd_after_setup`: the pool is made, and has no processes yet."""
+    options = instance.pool.options
+    arguments = options['initargs'] = _ArgumentsOfProcess(options['initargs'])
+    # `PackedModules` of `pod_commands/bootstrap.py`, which installs itself where it is unpickled.
+    arguments.first = (globals()['__loader__'], _CallWhenUnpickled(enter_process, books.start, app_name))
+
+
+class _CallWhenUnpickled:
+    def __init__(self, function: Callable[..., None], *args: object) -> None:
+        self._call = function, args
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return self._call
+
+
+class _ArgumentsOfProcess(Tuple[Any, ...]):
+    """Comes out of a pickle as a plain tuple, after `first` was unpickled. The app's settings hold objects of ours."""
+
+    first: object
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return operator.getitem, ((self.first, tuple(self)), 1)
+
+
+def enter_process(start: int, app_name: str) -> None:
+    """Runs in the new interpreter before it knows the app. It starts no threads, since a fork would have none."""
+    pod = Pod(os.environ)
+    servers = Servers(pod, os.environ)
+    books = Books(servers.connect_to_books(), servers.books_prefix, pod, start, about='')
+    parts = WorkerParts(pod, servers, books, HangGuard(0))
+    replace_all(list(replacements_for(parts)))
+    apps: list[Celery] = []
+    share_devices(pod)
+    signals.import_modules.connect(functools.partial(_find_apps, parts, app_name, apps), weak=False)
+    signals.worker_process_init.connect(functools.partial(_prepare_tasks, parts, apps), weak=False)
+    signals.before_task_publish.connect(parts.record.open_parts.note_sent, weak=False)
+
+
+def _find_apps(parts: WorkerParts, app_name: str, apps: list[Celery], sender: Celery, **_: object) -> None:
+    """The tasks belong to a copy of the worker's app. The app that their module makes anew sends tasks as well."""
+    if not apps:
+        apps.append(sender)
+        apps.append(find_app(app_name))
+    for app in apps:
+        parts.settings.put(app.conf)
+
+
+def _prepare_tasks(parts: WorkerParts, apps: list[Celery], **_: object) -> None:
+    for each in apps:
+        parts.settings.put(each.conf)  # The application's modules may have changed them.
+        send_canvases(parts, each)
+    app = apps[0]
+    wrap_tasks(parts, app)
+    for name, task in app.tasks.items():  # Celery has just made these, with the functions that are not wrapped.
+        task.__trace__ = build_tracer(name, task, app.loader, parts.pod.node_name, app=app)
