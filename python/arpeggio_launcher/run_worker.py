@@ -18,13 +18,8 @@ from celery.worker.worker import WorkController
 from .app_routes import AppRoutes
 from .books_of_held_messages import open_books
 from .celery_replacements import replacements_for
-<<<<<<< HEAD
 from .certificate_check import wait_for_right_certificates
-from .devices import Devices
-from .errbacks import let_tasks_be_errbacks
-=======
 from .devices import share_devices
->>>>>>> 6dd8925c (Free the slots of rate-limited tasks, and reach spawned processes)
 from .eta_schedule.due_sender import DueSender
 from .hang_guard import HangGuard
 from .image_check import refuse_release
