@@ -7,28 +7,28 @@ Four attributes of single objects are replaced as well: `run` of each task (`tas
 `stand_ins/around_tasks.py` also wraps a task's own `__call__` and `before_start`),
 `store_result` of an app's own result store and `run` of `celery.accumulate` (`second_result_store.py`),
 `on_task_request` of the consumer (`on_rabbitmq/intake.py`), and its `timer` while the handler of a task is made
-(`eta_schedule/early_messages.py`). Celery's own signals are connected in `run_worker.py`.
+(`eta_schedule/early_messages.py`). Celery's own signals are connected in `run_worker.py`, and its
+hook `Task.Request` is used in `endings/`.
 """
 
 from __future__ import annotations
 
-from typing import Any, Iterator
+from typing import Iterator
 
-from celery.worker import control, request, state, strategy
+from celery.worker import control, strategy
 from redis.connection import Connection
 
 from .app_import import find_app_or_refuse
 from .attempts.given_ids import ResultsOfGivenIds
-from .attempts.observer import expect_end, note_requeue
 from .attempts.replacement import replace_and_mark
 from .attempts.stopping import OwnRevocations
 from .changing_servers import ChangingServers
 from .chord_members import CLAIMS_BODY, replace_earlier_report, waiting_for_claim
+from .endings.escaped_errors import end_whatever_escapes
 from .errbacks import call_with_own_exception
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
 from .eta_schedule.entries import EntriesOnRedis
 from .eta_schedule.remote_control import RemoteControl
-from .internal_errors import report_as_failure
 from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
 from .message_origin import note_origin
@@ -47,7 +47,7 @@ from .result_store import (
     prefix_that_celery_omits,
     retry_while_away,
 )
-from .running_tasks import keep_running_jobs, keep_running_requests
+from .running_tasks import keep_running_jobs
 from .sentinel_failover import SentinelFailover
 from .stand_ins.added_members import add_to_own_chord
 from .stand_ins.around_tasks import replace_without_stand_ins, report_beside_result, retry_without_stand_ins
@@ -61,7 +61,6 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _in_the_result_store(parts)
     yield from _for_the_stand_ins()
     yield from _for_unreadable_messages(parts)
-    yield from _for_failed_messages(parts)
     yield from _for_sending(parts)
     yield from _for_changing_servers(parts)
     if isinstance(parts.intake, RedisIntake):
@@ -81,27 +80,19 @@ def _in_every_worker(parts: WorkerParts) -> Iterator[Replacement]:
     # Also for tasks that are made before the settings are in force.
     yield change('celery.app.task:Task.acks_late', lambda _: parts.pod.acks_late)
     yield wrap('celery.worker.consumer:Consumer.create_task_handler', restore_task_names)
-    yield wrap('celery.worker.request:Request.__init__', parts.guard.note_request)
     yield wrap('celery.worker.worker:WorkController._process_task', parts.admission.admit)
     if parts.pod.pool_type != 'prefork':
-        yield wrap('celery.concurrency.base:BasePool.apply_async', report_as_failure)
-    yield wrap('celery.worker.request:task_ready', parts.work.count_end, parts.attempts.note_return)
-    yield change('celery.worker.request:create_request_cls.__defaults__', _with_new_task_ready)
+        yield wrap('celery.concurrency.base:BasePool.apply_async', end_whatever_escapes)
     for name in ('active_requests', 'reserved_requests', 'revoked', 'total_count', 'should_stop', 'should_terminate'):
         yield rely_on(f'celery.worker.state:{name}')
     yield rely_on('celery.worker.state:task_ready')
-    yield rely_on('celery.worker.request:Request._context')
+    for name in ('_context', '_announce_revoked', '_announce_cancelled'):
+        yield rely_on(f'celery.worker.request:Request.{name}')
 
 
 def _for_the_record_of_attempts(parts: WorkerParts) -> Iterator[Replacement]:
-    yield wrap('celery.worker.request:Request.on_accepted', parts.attempts.note_start)
-    yield wrap('celery.worker.request:Request.on_failure', parts.attempts.note_exception)
-    yield wrap('celery.worker.request:Request.on_timeout', parts.attempts.note_timeout)
-    yield wrap('celery.worker.request:Request._announce_revoked', parts.attempts.note_revoked)
-    yield wrap('celery.worker.consumer:Consumer.on_unknown_task', parts.attempts.note_unknown)
-    yield wrap('celery.worker.request:Request.terminate', expect_end('Stopped'))
-    yield wrap('celery.worker.request:Request.cancel', expect_end('Requeued'))
-    yield wrap('celery.worker.request:Request.reject', note_requeue)
+    on_unknown = (parts.failed_messages.keep_unknown, parts.attempts.note_unknown)
+    yield wrap('celery.worker.consumer:Consumer.on_unknown_task', *on_unknown)
     yield wrap('celery.app.task:Task.replace', parts.record.open_parts.close_replaced)
     yield wrap('celery.app.task:Task.replace', replace_and_mark)
     if hasattr(control, '_revoke'):
@@ -151,12 +142,6 @@ def _for_unreadable_messages(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.worker.consumer:Consumer.on_decode_error', parts.screening.drop_undecoded)
 
 
-def _for_failed_messages(parts: WorkerParts) -> Iterator[Replacement]:
-    yield wrap('celery.worker.request:Request.on_failure', parts.failed_messages.keep_after_exception)
-    yield wrap('celery.worker.request:Request.on_timeout', parts.failed_messages.keep_after_timeout)
-    yield wrap('celery.worker.consumer:Consumer.on_unknown_task', parts.failed_messages.keep_unknown)
-
-
 def _for_sending(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.app.amqp:AMQP._create_task_sender', parts.sending.make_sender)
     for name in ('RedisBackend.set_chord_size', 'RedisBackend.add_to_chord', 'ResultConsumer.consume_from'):
@@ -181,7 +166,7 @@ def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:
 def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:
     slots, lost = FreeSlots(intake), intake.lost_connection
     yield wrap('celery.worker.consumer.tasks:Tasks.start', intake.start_taking)
-    yield wrap('celery.worker.consumer:Consumer.on_close', intake.stop_taking, intake.forget_waiting)
+    yield wrap('celery.worker.consumer:Consumer.on_close', intake.stop_taking, intake.forget_waiting, intake.keep_slots)
     yield wrap('kombu.transport.redis:Channel._brpop_start', intake.ask_if_due)
     yield wrap('kombu.transport.redis:Channel._brpop_read', intake.read_answer)
     yield wrap('kombu.transport.redis:MultiChannelPoller.handle_event', intake.read_watcher)
@@ -191,7 +176,6 @@ def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:
     yield wrap('kombu.transport.redis:QoS.ack', intake.ask_after_end, lost.remove_now_or_later)
     yield wrap('kombu.transport.redis:QoS.restore_unacked', lost.restore_only_unbegun)
     yield wrap('kombu.transport.redis:Channel._do_restore_message', mark_as_unbegun)
-    yield wrap('celery.worker.request:Request.acknowledge', lost.note_ending)
     for name in ('_q_for_pri', '_get_message_priority', '_in_poll'):
         yield rely_on(f'kombu.transport.redis:Channel.{name}')
     yield rely_on('kombu.transport.redis:Transport._deliver')
@@ -201,10 +185,8 @@ def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:
 
 def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:
     yield wrap('celery.worker.consumer.tasks:Tasks.start', intake.start_listening)
-    on_close = (intake.forget_waiting, keep_running_requests, intake.settle_broken_connection)
+    on_close = (intake.forget_waiting, intake.keep_slots, intake.settle_broken_connection)
     yield wrap('celery.worker.consumer:Consumer.on_close', *on_close)
-    yield wrap('celery.worker.request:Request.acknowledge', intake.held.expect_acknowledgement)
-    yield wrap('celery.worker.request:Request.reject', intake.held.expect_rejection)
     yield wrap('kombu.transport.pyamqp:Message.ack', intake.held.acknowledge)
     yield wrap('kombu.transport.pyamqp:Message.reject', intake.held.reject)
     # See `on_rabbitmq/prefetch_count.py`.
@@ -225,8 +207,3 @@ def _for_the_schedule(parts: WorkerParts) -> Iterator[Replacement]:
     if isinstance(parts.entries, EntriesOnRedis):
         yield wrap('kombu.transport.redis:Transport._deliver', parts.entries.note_queue)
         yield rely_on('kombu.transport.redis:Channel._fanout_queues')
-
-
-def _with_new_task_ready(defaults: tuple[Any, ...]) -> tuple[Any, ...]:
-    """The function that makes the requests of each task holds the original among its defaults."""
-    return tuple(request.task_ready if each is state.task_ready else each for each in defaults)

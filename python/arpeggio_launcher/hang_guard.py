@@ -12,7 +12,7 @@ import mmap
 import os
 import signal
 import time
-from typing import Any, Callable, Iterator
+from typing import Callable, Iterator
 
 from .pod_status import tell_end
 
@@ -52,10 +52,9 @@ class HangGuard:
             self._shared[PULSE] = self._shared[PULSE] % 255 + 1
             time.sleep(1)
 
-    def note_request(self, make_request: Callable[..., None], *args: Any, **kwargs: Any) -> None:
+    def note_request(self) -> None:
         self._requests_made += 1
         self._shared[HAS_TASK] = 1
-        make_request(*args, **kwargs)
 
     def _watch(self, worker: int) -> None:
         seen, looks = 0, 0

@@ -12,6 +12,7 @@ from celery.worker.request import Request
 from .orders import Orders
 from .pod import Pod
 from .rate_limits import RateLimits
+from .running_tasks import requests_in_work
 from .suspects.isolation import Isolation
 
 
@@ -42,9 +43,25 @@ class Intake(ABC):
         else:
             consumer.qos.decrement_eventually()
 
+    def keep_slots(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
+        """After a lost connection, the tasks that go on have their slots, and all other slots get messages."""
+        closed = on_close(consumer)
+        # Celery before 5.7 forgets these tasks. A thread may end one of them between the two steps.
+        in_work = requests_in_work()
+        state.reserved_requests.update(in_work)
+        state.reserved_requests.difference_update(set(in_work).difference(requests_in_work()))
+        # Celery would ask for fewer messages until as many new tasks have ended, however soon the old ones end.
+        consumer.initial_prefetch_count = max(consumer.initial_prefetch_count, self._pod.slots * self._pod.prefetch)
+        consumer._maximum_prefetch_restored = True
+        return closed
+
     @abstractmethod
     def give_up(self, request: Request) -> None:
         """Lets any worker run the message of a task that had not begun when the connection ended."""
+
+    @abstractmethod
+    def expect_settlement(self, request: Request, returns: bool) -> None:
+        """Celery's loop is about to remove the message, or to return it. A broken connection may drop that call."""
 
     @abstractmethod
     def may_still_receive(self) -> bool:

@@ -72,12 +72,14 @@ def command_of(pod: Pod, words: list[str]) -> list[str]:
 
 
 def _connect_signals(parts: WorkerParts) -> None:
+    signals.import_modules.connect(parts.requeues.note_own_setting, weak=False)  # before ours take its place
     signals.import_modules.connect(parts.settings.put_into_app, weak=False)  # before the result store is made
     signals.celeryd_init.connect(parts.settings.put, weak=False)
     # These two come after the application's own settings, and before the first report.
     signals.worker_init.connect(functools.partial(_find_concerns, parts), weak=False)
     signals.worker_init.connect(functools.partial(_prepare_worker, parts), weak=False)
     signals.worker_init.connect(parts.lease.loading.watch, weak=False)
+    signals.celeryd_after_setup.connect(parts.requests.give_to_all_tasks, weak=False)
     signals.worker_ready.connect(functools.partial(_go_online, parts), weak=False)
     signals.before_task_publish.connect(parts.record.open_parts.note_sent, weak=False)
     signals.heartbeat_sent.connect(parts.lease.renew, weak=False)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import time
 from collections import Counter
-from typing import Any, Callable
 
 from celery.worker import state
 from celery.worker.request import Request
@@ -17,11 +16,10 @@ class WorkDone:
         self._ended = 0
         self._seconds = 0.0
 
-    def count_end(self, task_ready: Callable[..., Any], request: Request, *args: Any, **kwargs: Any) -> Any:
+    def count_end(self, request: Request) -> None:
         if request in state.active_requests:
             self._ended += 1
             self._seconds += _seconds_of(request)
-        return task_ready(request, *args, **kwargs)
 
     def totals(self) -> dict[str, int]:
         running = list(state.active_requests)

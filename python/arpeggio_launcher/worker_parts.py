@@ -10,6 +10,9 @@ from .attempts.observer import AttemptObserver
 from .attempts.record import Record
 from .attempts.stopping import Withdrawals
 from .books_of_held_messages import Books
+from .endings.conclusion import Conclusion
+from .endings.request_hook import RequestHook
+from .endings.requeues import Requeues
 from .eta_schedule.entries import EntriesOnRabbit, EntriesOnRedis
 from .eta_schedule.schedule import Schedule
 from .failed_messages import FailedMessages
@@ -55,8 +58,11 @@ class WorkerParts:
         )
         self.record = Record(servers.connect_to_results(), servers.results_prefix, pod)
         self.attempts = AttemptObserver(self.record, self.intake, pod.node_name)
+        self.requeues = Requeues(books)
+        conclusion = Conclusion(self.intake, self.attempts, self.failed_messages, self.requeues, self.work)
+        self.requests = RequestHook(conclusion, guard.note_request)
         self.withdrawals = Withdrawals(books, orders)
-        self.admission = Admission(pod.slots, books, self.withdrawals, self.intake, isolation, self.work)
+        self.admission = Admission(pod.slots, books, self.withdrawals, self.intake, isolation, self.work, self.requests)
         self.schedule = Schedule(books, pod.queues)
         self.entries = (
             EntriesOnRabbit(pod.queues, self.intake)

@@ -9,8 +9,8 @@ from celery.canvas import Signature, chunks, maybe_signature, xmap, xstarmap
 from celery.exceptions import Ignore
 
 from .. import shared_with_operator as shared
+from ..endings.ending import REPLACED_BY
 from ..stand_ins.placeholders import headers_of
-from .endings import REPLACED_BY
 from .step_ids import step_header_of, step_id_of
 
 # With these, the task that takes over the id of the step stores a large result as the step would.

@@ -165,13 +165,9 @@ class HeldMessages:
             with contextlib.suppress(*REDIS_ERRORS):
                 self._books.client.zadd(self._done_key, dict.fromkeys(members, time.time() + LOST_ACK_SECONDS))
 
-    def expect_acknowledgement(self, acknowledge: Callable[..., None], request: Request) -> None:
-        self._expect(request, returns=False)
-        acknowledge(request)
-
-    def expect_rejection(self, reject: Callable[..., None], request: Request, requeue: bool = False) -> None:
-        self._expect(request, returns=requeue)
-        reject(request, requeue)
+    def expect(self, request: Request, returns: bool) -> None:
+        if getattr(request.message, 'book_tag', None):
+            self._expected[request.message] = returns
 
     def settle_expected(self) -> None:
         """When the connection breaks, kombu may drop the calls that wait in its loop, acknowledgements included."""
@@ -192,10 +188,6 @@ class HeldMessages:
             return Verdict.HELD
         message.headers.update(json.loads(detail or '{}'))
         return Verdict(verdict)
-
-    def _expect(self, request: Request, returns: bool) -> None:
-        if not request.acknowledged and getattr(request.message, 'book_tag', None):
-            self._expected[request.message] = returns
 
     def _settle(self, message: Message, tell_rabbitmq: Callable[[], None], returns: bool) -> None:
         self._expected.pop(message, None)

@@ -94,6 +94,9 @@ class RabbitIntake(Intake):
     def give_up(self, request: Request) -> None:
         self.held.remove(request.message)
 
+    def expect_settlement(self, request: Request, returns: bool) -> None:
+        self.held.expect(request, returns)
+
     def may_still_receive(self) -> bool:
         return self._subscriptions.may_still_receive()
 

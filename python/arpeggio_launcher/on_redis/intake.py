@@ -91,6 +91,9 @@ class RedisIntake(Intake):
     def give_up(self, request: Request) -> None:
         """kombu moves the message from the books to its queue."""
 
+    def expect_settlement(self, request: Request, returns: bool) -> None:
+        request.message.has_ended = not returns  # See `lost_connection.py`.
+
     def may_still_receive(self) -> bool:
         taker = self.taker
         return bool((taker and taker.request) or self._unanswered.requests)

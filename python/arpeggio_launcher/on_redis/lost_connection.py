@@ -9,11 +9,11 @@ from __future__ import annotations
 from typing import Any, Callable
 
 from celery.worker import state
-from celery.worker.request import Request
 from kombu.transport import virtual
 from kombu.transport.redis import Channel, QoS
 
 from ..books_of_held_messages import Books
+from ..running_tasks import requests_in_work
 from ..shared_with_operator import DELIVERIES_HEADER
 from ..suspects.losses import count_in
 
@@ -23,13 +23,6 @@ class LostConnection:
         self._books = books
         # The tags of the messages in the books that the worker gave up and could not put back.
         self.left_behind: set[str] = set()
-        # The tags of ended tasks whose messages Celery is about to remove.
-        self._ending: set[str] = set()
-
-    def note_ending(self, acknowledge: Callable[..., None], request: Request) -> None:
-        if not request.acknowledged:
-            self._ending.add(request.message.delivery_tag)
-        acknowledge(request)
 
     def remove_now_or_later(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
         if not hasattr(qos.channel, 'arpeggio_taker'):
@@ -37,14 +30,16 @@ class LostConnection:
             return
         self._books.forget(tag)
         virtual.QoS.ack(qos, tag)
-        self._ending.discard(tag)
 
     def restore_only_unbegun(self, restore: Callable[..., Any], qos: QoS, *args: Any, **kwargs: Any) -> Any:
-        self._books.to_remove.update(tag for tag in self._ending if qos._delivered.pop(tag, None))
-        self._ending.difference_update(self._books.to_remove)
+        # In this order, one of the two loops finds a task that a thread ends meanwhile.
         if state.should_terminate is None:
-            for request in list(state.active_requests):
+            for request in requests_in_work():
                 qos._delivered.pop(request.message.delivery_tag, None)
+        for tag, message in list(qos._delivered.items()):
+            if getattr(message, 'has_ended', False):  # Celery was about to remove it.
+                self._books.to_remove.add(tag)
+                qos._delivered.pop(tag, None)
         try:
             return restore(qos, *args, **kwargs)
         except Exception:

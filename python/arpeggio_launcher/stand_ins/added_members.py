@@ -14,8 +14,8 @@ from celery.canvas import Signature
 from celery.exceptions import Ignore
 from kombu.utils.uuid import uuid
 
-from ..attempts.endings import REPLACED_BY
 from ..attempts.replacement import marked_as_replacement
+from ..endings.ending import REPLACED_BY
 from .placeholders import Placeholder, headers_of
 
 GATHERS_HEADER = 'arpeggio_gathers'

@@ -19,6 +19,7 @@ from .. import shared_with_operator as shared
 from ..attempts.stopping import Withdrawals
 from ..books_of_held_messages import Books
 from ..dead_letters import keep_dead_letter, message_in
+from ..endings.request_hook import RequestHook
 from ..intake import Intake
 from ..pod_status import log
 from ..servers import REDIS_ERRORS
@@ -44,13 +45,14 @@ class Admission:
     intake: Intake
     isolation: Isolation
     work: WorkDone
+    requests: RequestHook
 
     def admit(self, process_task: Callable[..., Any], worker: WorkController, request: Request) -> Any:
+        self.requests.watch(request)  # A task's own Strategy need not make its requests through the hook.
         try:
             may_run = self._may_run(worker, request)
         except REDIS_ERRORS as error:
-            log(f'a task begins without a look at earlier deaths: {error}')
-            may_run = True
+            may_run = self._may_run_without_redis(worker, request, error)
         if not may_run:
             return process_task(worker, NotRun())
         self.work.begun[self.intake.queue_of(request)] += 1
@@ -90,6 +92,20 @@ class Admission:
             limits.keep(worker, request)
         return may_begin
 
+    def _may_run_without_redis(self, worker: WorkController, request: Request, error: Exception) -> bool:
+        """Where a suspect is near, a task waits: nobody could tell afterwards which one has killed the worker."""
+        headers, isolation = request.message.headers or {}, self.isolation
+        has_waited = hasattr(request, 'arpeggio_has_waited')
+        is_marked = shared.SUSPECT_HEADER in headers or why_not_run(headers)
+        if has_waited or is_marked or isolation.running or isolation.waiting:
+            if not hasattr(request, 'arpeggio_was_told'):
+                request.arpeggio_was_told = True
+                log(f'{request.name}[{request.id}] waits for Redis, because a task may have killed a worker: {error}')
+            self._wait_for_others(worker, request)
+            return False
+        log(f'a task begins without a look at whether it was cancelled: {error}')
+        return self._has_rate(worker, request)
+
     def _others_beside(self, request: Request) -> int:
         return sum(
             each is not request and each not in self.isolation.waiting and self.intake.is_handed_over(each)
@@ -97,7 +113,9 @@ class Admission:
         )
 
     def _wait_for_others(self, worker: WorkController, request: Request) -> None:
-        self.books.note_waiting(self.intake.tag_of(request))
+        request.arpeggio_has_waited = True
+        with contextlib.suppress(*REDIS_ERRORS):
+            self.books.note_waiting(self.intake.tag_of(request))
         if not self.isolation.waiting:
             worker.consumer.timer.call_after(LOOK_AGAIN_SECONDS, self._try_again, (worker,))
         self.isolation.waiting.append(request)
@@ -111,10 +129,10 @@ class Admission:
         if isinstance(error, PoisonMessage) and shared.MOST_DEATHS_HEADER not in request.message.headers:
             self._keep_dead_letter(request, error)
         log(f'{request.name}[{request.id}] is not run: {error}')
-        state.task_ready(request)
         backend = request.task.backend
         backend.mark_as_failure(request.id, error, request=request._context, store_result=request.store_errors)
         request.acknowledge()
+        state.task_ready(request)
 
     def _keep_dead_letter(self, request: Request, error: PoisonMessage) -> None:
         entry = self.books.entry_of(self.intake.tag_of(request)).decode()

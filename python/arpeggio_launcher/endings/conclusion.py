@@ -1,0 +1,109 @@
+"""What follows every end of a task, in this order: its result, its dead letter, its message, its slot, its note.
+
+So a worker that dies in between loses nothing, and whoever hears of the end finds the result.
+"""
+
+from __future__ import annotations
+
+import time
+from dataclasses import dataclass
+
+from celery import signals
+from celery.exceptions import Reject, WorkerLostError
+from celery.worker import state
+from celery.worker.request import Request
+
+from ..attempts.observer import AttemptObserver
+from ..failed_messages import FailedMessages
+from ..intake import Intake
+from ..pod_status import log
+from ..running_tasks import unsettled_requests
+from ..suspects.losses import PoisonMessage
+from ..work_done import WorkDone
+from .ending import Ending, Settlement, brief
+from .requeues import Requeues
+
+
+@dataclass(eq=False)
+class Conclusion:
+    intake: Intake
+    attempts: AttemptObserver
+    failed_messages: FailedMessages
+    requeues: Requeues
+    work: WorkDone
+
+    def begin(self, request: Request) -> None:
+        """Before Celery hears of the end, and forgets that the task ran."""
+        unsettled_requests.add(request)
+        self.work.count_end(request)
+
+    def complete(self, request: Request, ending: Ending) -> None:
+        """After Celery has done its part, or has raised in the middle of it."""
+        try:
+            self._decide(request, ending)
+        except Exception as trouble:
+            log(f'the failure of {request.name}[{request.id}] could not be stored: {trouble!r}')
+        try:
+            if ending.has_failed():
+                self.failed_messages.keep(request, ending)
+            self._settle(request, ending)
+        finally:
+            unsettled_requests.discard(request)
+            self.free_slot(request)
+            self.attempts.note_end(request, ending)
+
+    def free_slot(self, request: Request) -> None:
+        # Celery removes a request by its id, which a retry may have by now.
+        if request in state.reserved_requests or request in state.active_requests:
+            state.task_ready(request)
+
+    def _decide(self, request: Request, ending: Ending) -> None:
+        if ending.settlement is Settlement.REQUEUE or (isinstance(ending.error, Reject) and ending.error.requeue):
+            self._requeue_or_give_up(request, ending)
+            return
+        self.requeues.forget(request)
+        if ending.state != 'Raised':
+            return
+        if 'task-retried' in ending.events:  # `retry_on_worker_lost`
+            until = time.time() + float(request.task.default_retry_delay or 0)
+            ending.state, ending.details['untilMs'] = 'Retrying', int(until * 1000)
+        elif 'task-succeeded' in ending.events:  # The process was lost after it had stored the result.
+            ending.state, ending.details, ending.traceback = 'Returned', {}, None
+        elif isinstance(ending.error, MemoryError):
+            _report_failure(request, ending)
+
+    def _requeue_or_give_up(self, request: Request, ending: Ending) -> None:
+        runs = self.requeues.runs_if_last(request, ending.error)
+        if runs is None:
+            ending.state = 'Requeued'
+            return
+        if runs > 1:
+            ending.why_given_up = f'it ran {runs} times, and last ended with {brief(ending.error)}; it is not run again'
+            log(f'{request.name}[{request.id}] is given up: {ending.why_given_up}')
+            if isinstance(ending.error, WorkerLostError):  # For that error, a Workflow would send the task again.
+                ending.error = PoisonMessage(ending.why_given_up)
+        ending.state, ending.settlement = 'Raised', Settlement.ACKNOWLEDGE
+        ending.details = {'error': brief(ending.error)}
+        _report_failure(request, ending)
+
+    def _settle(self, request: Request, ending: Ending) -> None:
+        settlement = ending.settlement
+        if settlement is Settlement.REQUEUE:
+            request.reject(requeue=True)
+        elif settlement is Settlement.REJECT and (ending.state == 'Rejected' or self.requeues.is_late(request.task)):
+            request.reject(requeue=False)
+        # A task that a cold shutdown has cut off keeps its message, which goes back to its queue.
+        elif settlement or (ending.state != 'Requeued' and state.should_terminate is None):
+            request.acknowledge()
+
+
+def _report_failure(request: Request, ending: Ending) -> None:
+    """What Celery does for a task that has failed for good."""
+    error, traceback, task = ending.error, ending.traceback, request.task
+    if not ending.is_stored:
+        context = request._context
+        task.backend.mark_as_failure(request.id, error, traceback, request=context, store_result=request.store_errors)
+        about = {'task_id': request.id, 'args': request.args, 'kwargs': request.kwargs}
+        signals.task_failure.send(sender=task, exception=error, traceback=traceback, einfo=ending.info, **about)
+    if 'task-failed' not in ending.events:
+        request.send_event('task-failed', exception=brief(error), traceback=traceback)

@@ -1,0 +1,84 @@
+"""How a task has ended, and what is to become of its message."""
+
+from __future__ import annotations
+
+import time
+from dataclasses import dataclass, field
+from datetime import datetime
+from enum import Enum
+from typing import Any
+
+from billiard.einfo import ExceptionInfo
+from billiard.exceptions import Terminated
+from celery.exceptions import Ignore, Reject, Retry
+from celery.utils.serialization import UnpickleableExceptionWrapper
+
+from ..pod_status import log
+from ..shared_with_operator import MOST_ERROR_CHARACTERS, MOST_TRACEBACK_CHARACTERS
+
+# Marks the Ignore with which `Task.replace` ends. It is an argument, because only those leave a process of the pool.
+REPLACED_BY = 'arpeggio: replaced by '
+
+
+class Settlement(Enum):
+    ACKNOWLEDGE = 'Acknowledge'
+    REJECT = 'Reject'
+    REQUEUE = 'Requeue'
+
+
+@dataclass
+class Ending:
+    # The state of the attempt, and further fields of its note.
+    state: str
+    details: dict[str, Any] = field(default_factory=dict)
+    error: BaseException | None = None
+    traceback: str | None = None
+    info: ExceptionInfo | None = None
+    # Whether the failure was stored, and the errbacks were called, apart from `Request.on_failure`.
+    is_stored: bool = True
+    # What Celery has asked for, and the events that it has sent or would send.
+    settlement: Settlement | None = None
+    events: set[str] = field(default_factory=set)
+    # For a task that Celery would put back into its queue for ever.
+    why_given_up: str | None = None
+
+    def has_failed(self) -> bool:
+        return self.state in ('Raised', 'Rejected')
+
+
+def ending_by(info: ExceptionInfo, was_traced: bool) -> Ending:
+    """`was_traced`: the exception was caught where the task ran, and was dealt with there."""
+    error = info.exception
+    error = error.exc if type(error).__name__ == 'ExceptionWithTraceback' else error
+    if isinstance(error, Terminated):
+        return Ending('Stopped', {'error': 'terminated'})
+    try:
+        state, details = _note_of(error, time.time())
+    except Exception as trouble:  # An application can put anything into its exceptions.
+        log(f'the end of a task could not be described: {trouble!r}')
+        state, details = 'Raised', {'error': type(error).__name__}
+    traceback = str(info.traceback or '')[-MOST_TRACEBACK_CHARACTERS:]
+    return Ending(state, details, error, traceback, info, is_stored=was_traced and not isinstance(error, Reject))
+
+
+def _note_of(error: BaseException, now: float) -> tuple[str, dict[str, Any]]:
+    if isinstance(error, Ignore):
+        mark = str(error.args[-1]) if error.args else ''
+        return (
+            ('Replaced', {'replacedBy': mark[len(REPLACED_BY) :]}) if mark.startswith(REPLACED_BY) else ('Ignored', {})
+        )
+    if isinstance(error, Reject):
+        return ('Requeued', {}) if error.requeue else ('Rejected', {'error': brief(error.reason or error)})
+    if isinstance(error, Retry):
+        until = error.when.timestamp() if isinstance(error.when, datetime) else now + float(error.when or 0)
+        return 'Retrying', {'error': brief(error.exc or error), 'untilMs': int(until * 1000)}
+    return 'Raised', {'error': brief(error)}
+
+
+def brief(error: object) -> str:
+    try:
+        # Celery wraps an exception that cannot be pickled, and keeps its repr.
+        is_wrapped = isinstance(error, UnpickleableExceptionWrapper)
+        return str(getattr(error, 'text', None) if is_wrapped else repr(error))[:MOST_ERROR_CHARACTERS]
+    except Exception:
+        return type(error).__name__

@@ -1,0 +1,73 @@
+"""Ends a task from which an exception escapes Celery's tracing, in the pools without processes.
+
+That is any exception that is no `Exception`, and any error in storing a failure. Only prefork reports these to the
+request. The other pools drop them, and the task would keep its slot and its message for ever.
+"""
+
+from __future__ import annotations
+
+import sys
+from typing import Any, Callable, NamedTuple
+
+from billiard.einfo import ExceptionInfo
+from celery.concurrency.base import BasePool
+from celery.exceptions import WorkerLostError, WorkerShutdown, WorkerTerminate
+from celery.worker import state
+
+from ..pod_status import log
+from ..running_tasks import unsettled_requests
+from .watched_request import WatchedRequest
+
+
+class Escaped(NamedTuple):
+    error: BaseException
+    info: ExceptionInfo
+
+
+def end_whatever_escapes(
+    apply_async: Callable[..., Any], pool: BasePool, trace: Callable[..., Any], *args: Any, **options: Any
+) -> Any:
+    on_return = options.get('callback')
+    request = getattr(on_return, '__self__', None)
+    has_time_limit = bool(options.get('timeout') or getattr(pool, 'timeout', None))
+
+    def trace_to_an_end(*trace_args: Any, **trace_kwargs: Any) -> Any:
+        try:
+            return trace(*trace_args, **trace_kwargs)
+        except BaseException as error:
+            if has_time_limit and _is_timeout_of_gevent(error, pool):
+                raise  # The pool reports it.
+            return Escaped(error, _info_of(error))
+
+    def report(outcome: Any) -> None:
+        if isinstance(outcome, Escaped) and isinstance(request, WatchedRequest):
+            _end(request, outcome)
+        elif on_return:  # For a task with its own Strategy, a failure is what tracing returns for one.
+            on_return((1, outcome.info, 0.0) if isinstance(outcome, Escaped) else outcome)
+
+    if isinstance(request, WatchedRequest):
+        unsettled_requests.add(request)
+    return apply_async(pool, trace_to_an_end, *args, **{**options, 'callback': report})
+
+
+def _end(request: WatchedRequest, escaped: Escaped) -> None:
+    # Otherwise the worker itself has thrown the exception, and says what becomes of the task.
+    if not request.arpeggio_stopped_as and state.should_terminate is None:
+        try:
+            request.on_failure(escaped.info)
+        except Exception as error:
+            log(f'Celery could not end a task, which counts as failed: {error!r}')
+    if isinstance(escaped.error, (WorkerShutdown, WorkerTerminate)):
+        raise escaped.error  # Whether the worker then ends is up to its pool, as in Celery.
+
+
+def _info_of(error: BaseException) -> ExceptionInfo:
+    """As with prefork, where these two end the process. Stored as they are, they would end a client that waits."""
+    if not isinstance(error, (SystemExit, KeyboardInterrupt)):
+        return ExceptionInfo()
+    lost = WorkerLostError(f'The task ended with {error!r}.')
+    return ExceptionInfo((WorkerLostError, lost, error.__traceback__))
+
+
+def _is_timeout_of_gevent(error: BaseException, pool: BasePool) -> bool:
+    return hasattr(pool, 'timeout') and isinstance(error, getattr(sys.modules.get('gevent'), 'Timeout', ()))

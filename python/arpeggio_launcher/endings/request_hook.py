@@ -1,0 +1,44 @@
+"""Makes each request a `WatchedRequest`, through Celery's hook `Task.Request`."""
+
+from __future__ import annotations
+
+from typing import Any, Callable
+
+from celery import Task
+from celery.worker.request import Request
+from celery.worker.worker import WorkController
+from kombu.utils.imports import symbol_by_name
+
+from .conclusion import Conclusion
+from .watched_request import WatchedRequest
+
+
+class RequestHook:
+    def __init__(self, conclusion: Conclusion, note_request: Callable[[], None]) -> None:
+        self._conclusion = conclusion
+        self._note_request = note_request
+
+    def give_to_all_tasks(self, instance: WorkController, **_: object) -> None:
+        """The two classes are for tasks that the application registers later."""
+        for owner in (Task, instance.app.Task, *instance.app.tasks.values()):
+            own = symbol_by_name(owner.Request)
+            if not hasattr(own, 'arpeggio_is_hooked'):
+                owner.Request = self._hooked(own)
+
+    def watch(self, request: Request) -> None:
+        """Celery derives a class from that of the hook, whose `on_success` calls no other. So ours goes on top."""
+        if isinstance(request, WatchedRequest):
+            return
+        made = type(request)
+        if 'arpeggio_watched' not in vars(made):
+            made.arpeggio_watched = type(made.__name__, (WatchedRequest, made), {})
+        request.__class__ = made.arpeggio_watched
+        request.arpeggio_conclusion = self._conclusion
+
+    def _hooked(self, own: type[Request]) -> type[Request]:
+        def make(request: Request, *args: Any, **kwargs: Any) -> None:
+            self._note_request()
+            own.__init__(request, *args, **kwargs)
+            self.watch(request)
+
+        return type(own.__name__, (own,), {'__init__': make, 'arpeggio_is_hooked': True})

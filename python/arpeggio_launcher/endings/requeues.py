@@ -1,0 +1,69 @@
+"""Says when a task that Celery puts back into its queue has run often enough. `docs/guarantees.md` has the table.
+
+Celery sets no limit. And a pool acknowledges late, which wakes settings that do nothing in an app that does not.
+The runs are counted in Redis, because RabbitMQ returns a message as it was.
+"""
+
+from __future__ import annotations
+
+import contextlib
+
+from celery import Celery, Task
+from celery.exceptions import Reject, WorkerLostError
+from celery.worker.request import Request
+
+from ..books_of_held_messages import Books
+from ..servers import REDIS_ERRORS
+from ..shared_with_operator import MOST_DEATHS, ON_LOST_HEADER
+
+# Followed by the id and the retries of a task: how often it has run and gone back.
+RUNS_KEY = 'arp:requeued:'
+RUNS_SECONDS = 7 * 86_400
+# As many as a quorum queue of RabbitMQ 4 allows.
+MOST_REJECTIONS = 20
+
+
+class Requeues:
+    def __init__(self, books: Books) -> None:
+        self._books = books
+        self._is_app_late: bool | None = None
+
+    def note_own_setting(self, sender: Celery, **_: object) -> None:
+        if self._is_app_late is None:
+            self._is_app_late = bool(sender.conf.task_acks_late)
+
+    def is_late(self, task: Task) -> bool:
+        """Whether the application itself asks for late acknowledgement of this task."""
+        classes = type(task).__mro__
+        is_own = any('acks_late' in vars(owner) for owner in (task, *classes[: classes.index(Task)]))
+        return bool(task.acks_late if is_own else self._is_app_late)
+
+    def runs_if_last(self, request: Request, error: BaseException | None) -> int | None:
+        """Counts this run. None if the task may run again."""
+        most = self._most_runs(request, error)
+        if most is None or most == 1:
+            return most
+        key = self._key_of(request)
+        with contextlib.suppress(*REDIS_ERRORS), self._books.client.pipeline() as pipe:
+            runs: int = pipe.incr(key).expire(key, RUNS_SECONDS).execute()[0]
+            if runs >= most:
+                self._books.client.delete(key)
+                return runs
+        return None
+
+    def forget(self, request: Request) -> None:
+        """A later call with the same id is counted anew."""
+        if request.delivery_info.get('redelivered') or request.request_dict.get('redelivered'):
+            with contextlib.suppress(*REDIS_ERRORS):
+                self._books.client.delete(self._key_of(request))
+
+    def _most_runs(self, request: Request, error: BaseException | None) -> int | None:
+        if request.acknowledged or (isinstance(error, WorkerLostError) and ON_LOST_HEADER in request.request_dict):
+            return 1
+        is_late = self.is_late(request.task)
+        if error is None or isinstance(error, Reject):  # The application's own code has asked for it.
+            return None if is_late else MOST_REJECTIONS
+        return MOST_DEATHS if is_late else 1
+
+    def _key_of(self, request: Request) -> str:
+        return f'{self._books.prefix}{RUNS_KEY}{request.id}.{request.request_dict.get("retries") or 0}'

@@ -1,0 +1,130 @@
+"""The request of a task in a pool. Celery has several ways to end one, and may take two of them: here they become one.
+
+While Celery deals with the first end, its wish to acknowledge or reject the message is only noted. Its events say what
+it has made of the end. `Conclusion` then does the rest.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from typing import TYPE_CHECKING, Any, Callable, Iterator
+
+from billiard.einfo import ExceptionInfo
+from celery.app import trace
+from celery.exceptions import TimeLimitExceeded
+from celery.worker.request import Request
+
+from .ending import Ending, Settlement, ending_by
+
+if TYPE_CHECKING:
+    from .conclusion import Conclusion
+
+# Later releases store a result if the message asks for it, which those of Workflows do.
+OBEYS_MESSAGE = hasattr(trace, 'get_actual_ignore_result')
+
+
+class WatchedRequest(Request):
+    """It stands above the application's own class of requests, so its names must not be that class's."""
+
+    arpeggio_conclusion: Conclusion
+    arpeggio_has_ended = False
+    # The end with which Celery deals now.
+    arpeggio_ending: Ending | None = None
+    # The state in which the task ends because the worker is stopping it.
+    arpeggio_stopped_as: str | None = None
+
+    def on_accepted(self, *args: Any, **kwargs: Any) -> None:
+        conclusion = self.arpeggio_conclusion
+        if not self.arpeggio_has_ended:
+            conclusion.attempts.note_start(self)
+        try:
+            super().on_accepted(*args, **kwargs)
+        except NotImplementedError:  # It was terminated while it waited for a thread, and will not begin.
+            self._announce_revoked('terminated', True, None, False)
+            raise
+        if self.arpeggio_has_ended:  # With prefork, the end of a short task may be heard before its start.
+            conclusion.free_slot(self)
+
+    def on_success(self, outcome: tuple[Any, Any, Any], **kwargs: Any) -> Any:
+        if outcome[0]:
+            return super().on_success(outcome, **kwargs)  # It calls `on_failure`.
+        is_asked_for = OBEYS_MESSAGE and self.request_dict.get('ignore_result') is False
+        state = 'Unstored' if self.task.ignore_result and not is_asked_for else 'Returned'
+        return _end(self, Ending(state), super().on_success, outcome, **kwargs)
+
+    def on_failure(self, exc_info: ExceptionInfo, *args: Any, **kwargs: Any) -> Any:
+        ending = ending_by(exc_info, was_traced=kwargs.get('return_ok', False))
+        # For a task that has raised this error, Celery would end the whole worker, with the message unsettled.
+        with contextlib.suppress(*([MemoryError] if isinstance(ending.error, MemoryError) else [])):
+            return _end(self, ending, super().on_failure, exc_info, *args, **kwargs)
+
+    def on_timeout(self, soft: bool, timeout: float) -> Any:
+        if soft:
+            return super().on_timeout(soft, timeout)
+        ending = Ending('Raised', {'error': f'TimeLimitExceeded({timeout})'}, TimeLimitExceeded(timeout))
+        return _end(self, ending, super().on_timeout, soft, timeout)
+
+    def _announce_revoked(self, reason: str, *args: Any, **kwargs: Any) -> Any:
+        return _end(self, Ending('Stopped', {'error': reason}), super()._announce_revoked, reason, *args, **kwargs)
+
+    def _announce_cancelled(self, *args: Any, **kwargs: Any) -> Any:
+        return _end(self, Ending('Requeued'), super()._announce_cancelled, *args, **kwargs)
+
+    def terminate(self, *args: Any, **kwargs: Any) -> Any:
+        with _stopping(self, 'Stopped'):
+            return super().terminate(*args, **kwargs)
+
+    def cancel(self, *args: Any, **kwargs: Any) -> Any:
+        with _stopping(self, 'Requeued'):
+            return super().cancel(*args, **kwargs)
+
+    def acknowledge(self) -> None:
+        if _is_due(self, Settlement.ACKNOWLEDGE):
+            super().acknowledge()
+
+    def reject(self, requeue: bool = False) -> None:
+        if _is_due(self, Settlement.REQUEUE if requeue else Settlement.REJECT):
+            super().reject(requeue)
+
+    def send_event(self, type: str, **fields: Any) -> Any:
+        if self.arpeggio_ending:
+            self.arpeggio_ending.events.add(type)
+        return super().send_event(type, **fields)
+
+
+def _end(request: WatchedRequest, ending: Ending, celerys_part: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+    if request.arpeggio_has_ended:
+        return celerys_part(*args, **kwargs)
+    request.arpeggio_has_ended, request.arpeggio_ending = True, ending
+    ending.state = request.arpeggio_stopped_as or ending.state
+    request.arpeggio_conclusion.begin(request)
+    try:
+        return celerys_part(*args, **kwargs)
+    finally:
+        request.arpeggio_ending = None
+        request.arpeggio_conclusion.complete(request, ending)
+
+
+def _is_due(request: WatchedRequest, settlement: Settlement) -> bool:
+    """Whether the message is to be settled now."""
+    ending = request.arpeggio_ending
+    if request.acknowledged:
+        return False
+    if ending:
+        ending.settlement = ending.settlement or settlement
+        return False
+    request.arpeggio_conclusion.intake.expect_settlement(request, returns=settlement is Settlement.REQUEUE)
+    return True
+
+
+@contextlib.contextmanager
+def _stopping(request: WatchedRequest, state: str) -> Iterator[None]:
+    """With greenlets, the task may end before Celery has announced why."""
+    before = request.arpeggio_stopped_as
+    if request.time_start:
+        request.arpeggio_stopped_as = before or state
+    try:
+        yield
+    except NotImplementedError:  # A pool of threads: the task goes on.
+        request.arpeggio_stopped_as = before
+        raise
