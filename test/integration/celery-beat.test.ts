@@ -239,3 +239,20 @@ PeriodicTask.objects.create(name='often', task='note', args='["often"]', interva
   });
   expect((await names()).filter((name) => name !== 'often')).toEqual(['once']);
 });
+
+test('a row of django-celery-beat that is made anew, set back or enabled again is a new entry', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-django-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const env = { DATABASE: join(folder, 'site.sqlite') };
+  const python = await celeryPython({ requirements: withDjangoBeat });
+  const { lab, url, names } = await open(env, () => ({ python, app: 'periodic_django' }));
+  const app = join(import.meta.dirname, 'celery/periodic_django.py');
+  const call = (source: string) =>
+    runPython({ app, redisUrl: url, requirements: withDjangoBeat, env }, `from periodic_rows import *\n${source}`);
+  await call(`from django.core.management import call_command
+call_command('migrate', verbosity=0)
+leave_run_of_older_release()`);
+  lab.start({ scheduler: 'django' });
+  await call('change_rows()');
+  expect(await names()).toEqual(['again', 'again', 'remind', 'remind', 'remind', 'report']);
+});

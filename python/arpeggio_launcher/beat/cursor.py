@@ -9,6 +9,7 @@ from typing import NamedTuple
 from celery.beat import ScheduleEntry
 
 from .due_times import due_between, micros_of, moment_of, next_after, rule_of
+from .rows import changed_at, is_one_off, row_of
 
 MOST_ERROR_CHARACTERS = 300
 # django-celery-beat dates an entry with a `start_time` back by so much, to make it due then.
@@ -36,6 +37,10 @@ class Cursor(NamedTuple):
     error: str | None = None
     # Where the latest run went. Pools with `startAhead` expect the next one there.
     queue: str | None = None
+    # The key of the entry's row in the scheduler's database. Older releases stored none.
+    row: str | None = None
+    # For a one-off: the date of its row once that was known to count the run.
+    saved_at: int | None = None
 
     def text(self) -> str:
         return json.dumps(self._asdict())
@@ -52,7 +57,7 @@ def cursor_in(text: str) -> Cursor | None:
 def after_sighting(cursor: Cursor | None, entry: ScheduleEntry, now: int) -> Cursor:
     """The cursor after the scheduler has loaded the entry."""
     own, runs, rule = micros_of(entry.last_run_at), entry.total_run_count, rule_of(entry)
-    if cursor is None:
+    if cursor is None or _is_new_entry(cursor, entry):
         cursor = Cursor(at=own, since=now, runs=runs, sent_at=own if _knows_last_run(entry) else None)
     elif _knows_last_run(entry) and own > cursor.at:
         # Redis has lost its latest writes, or a beat outside Arpeggio has sent the entry.
@@ -60,17 +65,18 @@ def after_sighting(cursor: Cursor | None, entry: ScheduleEntry, now: int) -> Cur
     elif cursor.rule != rule:
         cursor = cursor._replace(at=own if cursor.sent_at is None else cursor.at, since=now, runs=runs)
     elif cursor.task == entry.task:
-        return cursor
-    return cursor._replace(task=entry.task, rule=rule, next_at=next_after(entry, cursor.at))
+        return cursor._replace(row=row_of(entry))
+    return cursor._replace(task=entry.task, rule=rule, row=row_of(entry), next_at=next_after(entry, cursor.at))
 
 
 def after_run(cursor: Cursor, entry: ScheduleEntry, reserved: ScheduleEntry) -> Cursor:
     """Celery sends one task for all due times that have passed. Those before the latest count as missed."""
     at = micros_of(reserved.last_run_at)
-    is_last = getattr(getattr(entry, 'model', None), 'one_off', False)
+    is_last = is_one_off(entry)
     next_at = None if is_last else next_after(entry, at)
     passed = [] if is_last else due_between(entry, max(cursor.at, cursor.since), at)
-    return _with_missed(cursor, passed[:-1])._replace(at=at, runs=reserved.total_run_count, next_at=next_at)
+    cursor = _with_missed(cursor, passed[:-1])
+    return cursor._replace(at=at, runs=reserved.total_run_count, next_at=next_at, saved_at=None)
 
 
 def as_sent(cursor: Cursor, task_id: str | None, queue: str | None) -> Cursor:
@@ -93,6 +99,18 @@ def put_into(entry: ScheduleEntry, at: int, runs: int) -> None:
     moment = moment.astimezone(entry.default_now().tzinfo) if entry.last_run_at.tzinfo else moment.replace(tzinfo=None)
     for holder in (entry, getattr(entry, 'model', entry)):
         holder.last_run_at, holder.total_run_count = moment, runs
+
+
+def _is_new_entry(cursor: Cursor, entry: ScheduleEntry) -> bool:
+    """Whether the app has made the row anew under its old name, or has set back a one-off that had run."""
+    changed = changed_at(entry)
+    if cursor.row in (None, row_of(entry)):
+        # A beat that stands by may still have the row as it was before the run, with an earlier date.
+        is_later = changed is not None and cursor.saved_at is not None and changed >= cursor.saved_at
+        return is_later and entry.total_run_count == 0
+    # The scheduler may have sent the old row once more before it read the new one. That run counts for both.
+    has_run_since = changed is not None and cursor.sent_at is not None and changed <= cursor.sent_at
+    return is_one_off(entry) or not has_run_since
 
 
 def _knows_last_run(entry: ScheduleEntry) -> bool:

@@ -18,6 +18,7 @@ from .capture import Capture
 from .cursor import after_deadline, after_run, after_sighting, as_failed, put_into
 from .due_times import micros_of, now
 from .ledger import Superseded
+from .rows import SavedOneOffs, is_switched_off
 from .sender import Sender
 
 # How often the lease is renewed or asked for. A request to stop waits no longer.
@@ -39,6 +40,7 @@ class GuardedScheduler:
         self._reserved: ScheduleEntry | None = None
         self._failure: BaseException | None = None
         self._has_unsaved_runs = False
+        self._one_offs = SavedOneOffs()
         for name in WRAPPED:
             setattr(scheduler, name, functools.partial(getattr(self, name), getattr(scheduler, name)))
 
@@ -49,6 +51,7 @@ class GuardedScheduler:
                 self._order_anew()
             if time.monotonic() >= self._tick_at:
                 self._tick(tick)
+                self._note_saved_one_offs()
             self._sender.empty_outbox()
         except (Superseded, *REDIS_ERRORS) as error:
             if not isinstance(error, Superseded):
@@ -110,7 +113,16 @@ class GuardedScheduler:
             self._has_unsaved_runs = False
             self._scheduler.sync()
 
+    def _note_saved_one_offs(self) -> None:
+        """From then on the row counts: the app may set it back, or enable it before the scheduler reads it again."""
+        for name, saved_at in self._one_offs.take().items():
+            cursor = self._sender.cursors.get(name)
+            self._sender.move(name, cursor._replace(saved_at=saved_at) if cursor and saved_at else None)
+
     def _adopt(self, entry: ScheduleEntry) -> None:
+        self._note_saved_one_offs()
+        if is_switched_off(entry):
+            return
         cursor = after_sighting(self._sender.cursors.get(entry.name), entry, now())
         self._sender.move(entry.name, cursor)
         if micros_of(entry.last_run_at) != cursor.at:
@@ -140,5 +152,6 @@ class GuardedScheduler:
                     self._sender.move(name, after_deadline(cursor, entry, moment))
 
     def _order_anew(self) -> None:
+        self._one_offs.take()  # Another pod may have sent them since.
         self._scheduler._heap = None
         self._tick_at = 0
