@@ -1,0 +1,116 @@
+"""Tasks that end in every way. The app has Celery's default settings, so it acknowledges early."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+import signal
+import sys
+import time
+from typing import Any, Callable
+
+import redis
+from celery import Celery, Task, signals
+from celery.exceptions import Ignore, Reject, WorkerShutdown
+
+app = Celery('endings')
+# A lost process is noticed sooner, and a native worker holds no more than a pool does.
+app.conf.update(worker_lost_wait=0.5, worker_prefetch_multiplier=1, **json.loads(os.environ['OWN_SETTINGS']))
+notes = redis.Redis.from_url(os.environ.get('NOTES_URL') or os.environ['CELERY_RESULT_BACKEND'])
+
+# Where nothing limits the runs of a task, it stops asking for more after so many.
+PATIENCE = 25
+
+
+def throw(error: BaseException) -> None:
+    raise error
+
+
+def exit_greenlet(*_: object) -> None:
+    from greenlet import GreenletExit
+
+    raise GreenletExit()
+
+
+def time_out_in_gevent(*_: object) -> None:
+    from gevent import Timeout
+
+    raise Timeout()
+
+
+def revoke(task: Task, task_id: str, terminate: bool = False) -> None:
+    app.control.revoke(task_id, terminate=terminate, destination=[task.request.hostname])
+
+
+def revoke_itself(task: Task, seconds: float, terminate: bool) -> None:
+    revoke(task, task.request.id, terminate)
+    time.sleep(seconds)
+
+
+def wait_for(holds: Callable[[], object]) -> None:
+    while not holds():
+        time.sleep(0.05)
+
+
+def meet(task: Task, count: int) -> None:
+    """Ends only if so many run at once."""
+    key = 'met:' + task.request.id.rpartition(' ')[0]
+    notes.incr(key)
+    wait_for(lambda: int(notes.get(key)) >= count)
+
+
+WAYS: dict[str, Callable[[Task, Any], object]] = {
+    'return': lambda *_: None,
+    'ValueError': lambda *_: throw(ValueError('no')),
+    'MemoryError': lambda *_: bytearray(1 << 60),
+    'sys.exit': lambda *_: sys.exit(1),
+    'KeyboardInterrupt': lambda *_: throw(KeyboardInterrupt()),
+    'GeneratorExit': lambda *_: throw(GeneratorExit()),
+    'CancelledError': lambda *_: throw(asyncio.CancelledError()),
+    'GreenletExit': exit_greenlet,
+    'Timeout': time_out_in_gevent,
+    'WorkerShutdown': lambda *_: throw(WorkerShutdown()),
+    'Ignore': lambda *_: throw(Ignore()),
+    'Reject': lambda _, requeue: throw(Reject('no', requeue=requeue)),
+    'Retry': lambda task, _: task.retry(countdown=0),
+    'sleep': lambda _, seconds: time.sleep(seconds),
+    'kill process': lambda *_: os.kill(os.getpid(), signal.SIGKILL),
+    'kill worker': lambda *_: os.killpg(0, signal.SIGKILL),
+    'revoke itself': lambda task, seconds: revoke_itself(task, seconds, terminate=False),
+    'terminate itself': lambda task, seconds: revoke_itself(task, seconds, terminate=True),
+    'revoke': revoke,
+    'wait': lambda task, _: wait_for(lambda: notes.exists('open:' + task.request.id)),
+    'meet': meet,
+}
+
+
+def end(task: Task, way: str, detail: Any = None, times: int = PATIENCE) -> str:
+    """The first runs end in this way, and any later one with a value."""
+    if notes.hincrby('runs', task.request.id) <= times:
+        WAYS[way](task, detail)
+    return 'value'
+
+
+ASKS_FOR_REQUEUES = {'reject_on_worker_lost': True, 'acks_on_failure_or_timeout': False}
+for name, options in {
+    'plain': {},
+    'soft limit': {'soft_time_limit': 2},
+    'hard limit': {'time_limit': 2},
+    'retries if lost': {'retry_on_worker_lost': True, 'default_retry_delay': 0, 'max_retries': 1},
+    'early': {**ASKS_FOR_REQUEUES, 'time_limit': 2},
+    'late': {**ASKS_FOR_REQUEUES, 'time_limit': 2, 'acks_late': True},
+    'early without limit': ASKS_FOR_REQUEUES,
+    'late without limit': {**ASKS_FOR_REQUEUES, 'acks_late': True},
+}.items():
+    app.task(name=name, bind=True, **options)(end)
+
+
+@app.task(name='errback')
+def errback(request: Any, _error: object, _traceback: object) -> None:
+    notes.hincrby('errbacks', request.id)
+
+
+@signals.task_revoked.connect
+def note_revoked(request: Any, **_: object) -> None:
+    notes.sadd('revoked', request.id)
