@@ -36,8 +36,13 @@ export function queueKeys(queue: string, { steps, separator } = usualPriorityLis
  * first.
  */
 export function possibleQueueKeys(queue: string, separators: Iterable<string>): string[] {
+  return listEndings(separators).map((ending) => queue + ending);
+}
+
+/** What follows the queue's name in each of these lists. */
+export function listEndings(separators: Iterable<string>): string[] {
   const all = [...separators];
-  return [queue, ...everyStep.slice(1).flatMap((step) => all.map((separator) => listOf(queue, step, separator)))];
+  return ['', ...everyStep.slice(1).flatMap((step) => all.map((separator) => listOf('', step, separator)))];
 }
 
 /**

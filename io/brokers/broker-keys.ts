@@ -41,6 +41,11 @@ export class BrokerKeys {
     return `${this.#prefix}arp:rest:${podUid}`;
   }
 
+  /** A number: requests of this worker for messages are void if their first tag has a lower one. It expires by itself. */
+  void(incarnation: string): string {
+    return `${this.#prefix}arp:void:${incarnation}`;
+  }
+
   /** Deaths of workers under investigation: the number of suspects left, by the dead worker. */
   get deaths(): string {
     return `${this.#prefix}arp:deaths`;

@@ -1,4 +1,4 @@
-/** The worker and queue of a claimed message. Arpeggio's workers write them into the tags in kombu's key `unacked`. */
+/** The worker and queue of a claimed message, as its tag in a book names them (`redis/held-messages/take.lua`). */
 export interface TagParts {
   readonly podUid: string;
   /** The number of the worker process in its pod. */
@@ -13,12 +13,23 @@ export function tagHead(incarnation: string): string {
   return `arp:${incarnation}:`;
 }
 
+/** The beginning of the tags of all worker processes of a pod. */
+export function podHead(podUid: string): string {
+  return `arp:${podUid}.`;
+}
+
 const shape = /^arp:([^:.]+)\.(\d+):(.+):(\d+)$/s;
 
-/** The parts of a tag. Undefined for a Celery worker's tag. */
+/** The parts of a tag. Undefined for one that kombu or an older launcher made. */
 export function parseTag(tag: string): TagParts | undefined {
   const [, podUid, n, queue, number] = shape.exec(tag) ?? [];
   return podUid === undefined || queue === undefined
     ? undefined
     : { podUid, n: Number(n), queue, number: Number(number) };
+}
+
+/** Sorts tags by the time of the claim: a hash has no order, and the scores of an index are whole seconds. */
+export function byTaking(a: string, b: string): number {
+  const [first, second] = [parseTag(a), parseTag(b)];
+  return (first?.n ?? 0) - (second?.n ?? 0) || (first?.number ?? 0) - (second?.number ?? 0);
 }

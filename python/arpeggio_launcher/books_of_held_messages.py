@@ -1,7 +1,7 @@
 """The books: the keys in Redis in which one start of a container notes the messages that it holds.
 
 The name of the books is in a list before the worker takes its first message. So the operator can return exactly what a
-vanished pod had (`io/brokers/redis/celery-books.ts`). With Redis as broker, `on_redis/take_script.py` writes the
+vanished pod had (`io/brokers/redis/celery-books.ts`). With Redis as broker, `on_redis/held_messages.py` writes the
 entries, and `app_settings.py` gives kombu these keys. With RabbitMQ, `on_rabbitmq/held_messages.py` writes them.
 """
 
@@ -10,6 +10,7 @@ from __future__ import annotations
 import contextlib
 import json
 import time
+from typing import Callable
 
 import celery
 import kombu
@@ -35,7 +36,13 @@ class Books:
         self.messages_key = prefix + shared.BOOK_MESSAGES_KEY + self.name
         self.index_key = prefix + shared.BOOK_INDEX_KEY + self.name
         self.lease_key = prefix + shared.LEASE_KEY + self.incarnation
-        # Tags of ended tasks whose entries could not be removed. The next report removes them.
+        self.rest_key = prefix + shared.REST_KEY + pod.uid
+        # Grows with each new connection. The server behind it may know less than the one before.
+        self.connections = 0
+        _call_on_connection(client, self._count_connection)
+        # With Redis as broker: the tags of the messages that the worker really holds.
+        self.held: set[str] = set()
+        # Tags of ended tasks whose entries are still there. The next report removes them.
         self.to_remove: set[str] = set()
         # The arguments of the HSETNX that makes the books known.
         self.enlisting = (prefix + shared.BOOKS_KEY, self.name, about)
@@ -52,8 +59,10 @@ class Books:
         """Removes an entry now, or with the next report."""
         try:
             self._forget(keys=[self.messages_key, self.index_key], args=[tag])
+            self.to_remove.discard(tag)
         except REDIS_ERRORS:
             self.to_remove.add(tag)
+        self.held.discard(tag)
 
     def entry_of(self, tag: str) -> bytes:
         """The JSON `[message, exchange, routing key]`, or no bytes."""
@@ -80,6 +89,24 @@ class Books:
             if pipe.execute()[-1] == 0:
                 self.client.hdel(self.prefix + shared.BOOKS_KEY, self.name)
                 self.client.delete(self.index_key)
+
+    def _count_connection(self) -> None:
+        self.connections += 1
+
+
+def _call_on_connection(client: Redis, call: Callable[[], None]) -> None:
+    """The connections that the pool has made so far are dropped: they would connect again without a call."""
+    pool = client.connection_pool
+
+    class Counted(pool.connection_class):  # type: ignore[name-defined]
+        def _connect(self) -> object:
+            opened = super()._connect()
+            call()
+            return opened
+
+    pool.disconnect()
+    pool.connection_class = Counted
+    pool.reset()
 
 
 def open_books(pod: Pod, servers: Servers) -> Books:

@@ -165,8 +165,7 @@ def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:
 
 def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:
     slots, lost = FreeSlots(intake), intake.lost_connection
-    yield wrap('celery.worker.consumer.tasks:Tasks.start', intake.start_taking)
-    yield wrap('celery.worker.consumer:Consumer.on_close', intake.stop_taking, intake.forget_waiting, intake.keep_slots)
+    yield wrap('celery.worker.consumer:Consumer.on_close', intake.forget_waiting, intake.keep_slots)
     yield wrap('kombu.transport.redis:Channel._brpop_start', intake.ask_if_due)
     yield wrap('kombu.transport.redis:Channel._brpop_read', intake.read_answer)
     yield wrap('kombu.transport.redis:MultiChannelPoller.handle_event', intake.read_watcher)
@@ -174,13 +173,13 @@ def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:
     yield wrap('kombu.transport.redis:MultiChannelPoller.on_readable', slots.read_and_look)
     yield wrap('kombu.transport.redis:QoS.append', intake.count_as_delivered)
     yield wrap('kombu.transport.redis:QoS.ack', intake.ask_after_end, lost.remove_now_or_later)
+    yield wrap('kombu.transport.redis:QoS.reject', lost.return_now_or_later)
     yield wrap('kombu.transport.redis:QoS.restore_unacked', lost.restore_only_unbegun)
     yield wrap('kombu.transport.redis:Channel._do_restore_message', mark_as_unbegun)
     for name in ('_q_for_pri', '_get_message_priority', '_in_poll'):
         yield rely_on(f'kombu.transport.redis:Channel.{name}')
     yield rely_on('kombu.transport.redis:Transport._deliver')
     yield rely_on('kombu.transport.redis:QoS._delivered')
-    yield rely_on('kombu.transport.redis:QoS.restore_by_tag')
 
 
 def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:

@@ -84,8 +84,8 @@ class Intake(ABC):
         """Whether messages wait that this worker should have taken."""
 
     @abstractmethod
-    def return_left_behind(self) -> None:
-        """Returns the messages that could not go back to their queues when the connection broke."""
+    def compare_record(self) -> None:
+        """After a new connection, or an answer that was lost: makes the books say what the worker really holds."""
 
 
 def is_shutting_down() -> bool:

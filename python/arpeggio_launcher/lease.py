@@ -47,7 +47,7 @@ class Lease:
             with self._exchanging:
                 if not self._has_ended:
                     self._exchange(report)
-            self.intake.return_left_behind()
+            self.intake.compare_record()
         with contextlib.suppress(*REDIS_ERRORS):
             self.isolation.acquit_ended()
 
@@ -84,20 +84,17 @@ class Lease:
 
     def _exchange(self, report: str) -> None:
         books, prefix = self.books, self.books.prefix
-        begun = {queue: count for queue, count in list(self.work.begun.items()) if count}
         ended = list(books.to_remove)
         with books.client.pipeline() as pipe:
-            pipe.pttl(prefix + shared.REST_KEY + self.pod.uid)
+            pipe.pttl(books.rest_key)
             pipe.exists(prefix + shared.WITHDRAWN_KEY)
             pipe.hgetall(prefix + shared.QUEUE_RULES_KEY)
             pipe.set(books.lease_key, report, px=shared.LEASE_MS)
             pipe.zadd(books.index_key, {shared.REPORTED_MEMBER: time.time()})
             books.enlist(pipe)
-            for queue, count in begun.items():
-                pipe.hincrby(prefix + shared.TAKEN_KEY, queue, count)
             for tag in ended:
                 books.remove(pipe, tag)
             rest_ms, has_withdrawn, queue_rules, *_ = pipe.execute()
-        self.work.begun.subtract(begun)
         books.to_remove.difference_update(ended)
+        books.held.difference_update(ended)
         self.orders.update(rest_ms, bool(has_withdrawn), queue_rules)

@@ -19,6 +19,7 @@ from .app_routes import AppRoutes
 from .books_of_held_messages import open_books
 from .celery_replacements import replacements_for
 from .certificate_check import wait_for_right_certificates
+from .consumer_step import follow_connections
 from .devices import share_devices
 from .eta_schedule.due_sender import DueSender
 from .hang_guard import HangGuard
@@ -26,6 +27,7 @@ from .image_check import refuse_release
 from .intake import is_shutting_down
 from .large_values.volume import Volume
 from .lease import RENEW_SECONDS
+from .on_redis.intake import RedisIntake
 from .pod import Pod
 from .pod_status import clear_online_mark, log, mark_online
 from .replacing import missing_targets, replace_all
@@ -80,9 +82,15 @@ def _connect_signals(parts: WorkerParts) -> None:
     signals.worker_init.connect(functools.partial(_prepare_worker, parts), weak=False)
     signals.worker_init.connect(parts.lease.loading.watch, weak=False)
     signals.celeryd_after_setup.connect(parts.requests.give_to_all_tasks, weak=False)
+    if isinstance(parts.intake, RedisIntake):
+        signals.celeryd_init.connect(functools.partial(_follow_connections, parts.intake), weak=False)
     signals.worker_ready.connect(functools.partial(_go_online, parts), weak=False)
     signals.before_task_publish.connect(parts.record.open_parts.note_sent, weak=False)
     signals.heartbeat_sent.connect(parts.lease.renew, weak=False)
+
+
+def _follow_connections(intake: RedisIntake, instance: WorkController, **_: object) -> None:
+    follow_connections(instance.app, intake.start_taking, intake.stop_taking)
 
 
 def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> None:

@@ -18,6 +18,9 @@ REPORTED_MEMBER = "arp:reported"
 STARTS_KEY = "arp:i:"
 LEASE_KEY = "arp:w:"
 REST_KEY = "arp:rest:"
+VOID_KEY = "arp:void:"
+BELL_KEY = "arp:bell:"
+TAG_START = "arp:"
 WITHDRAWN_KEY = "arp:marked"
 DEATHS_KEY = "arp:deaths"
 DEAD_LETTERS_KEY = "arp:dead:"
@@ -26,7 +29,6 @@ BEAT_KEY = "arp:beat:"
 SEND_AGAIN_KEY = "arp:back"
 QUEUE_RULES_KEY = "arp:traffic"
 KEPT_FAILURES_KEY = "arp:traffic:failed"
-TAKEN_KEY = "arp:traffic:taken"
 PRIORITY_SEPARATOR = "\u0006\u0016"
 PRIORITY_STEPS = [0,3,6,9]
 
@@ -232,6 +234,289 @@ local function noteStarts(key, queue, time, book, tags)
     redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
+"""
+TAKE_FROM_REDIS_LUA = r"""
+local function ring(bell)
+  redis.call('LPUSH', bell, '1')
+  redis.call('LTRIM', bell, 0, 64 - 1)
+end
+local PAUSED_MS, FULL_MS = 1000, 250
+local CHECKED_PLACES = 200
+local RULES_KEPT_SECONDS = 7 * 86400
+local function countPlaces(places, most, time)
+  local count = redis.call('ZCARD', places)
+  if count < most then return count end
+  local checked = {}
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+    local book, tag = string.match(place, '^([^\n]*)\n(.*)')
+    if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
+      redis.call('ZREM', places, place)
+      count = count - 1
+    else
+      checked[#checked + 1] = time[1] .. '.' .. string.format('%06d', time[2])
+      checked[#checked + 1] = place
+    end
+  end
+  if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
+  return count
+end
+local function nextStart(key, queue, every, time)
+  local burst = math.max(1, math.floor(100 * 1000 / every))
+  local now = time[1] * 1000000 + time[2]
+  return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
+end
+local function startsOf(key, queue, time)
+  local rule = redis.call('HGET', key, queue)
+  if not rule then return math.huge, 0 end
+  local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  if paused == '1' then return 0, PAUSED_MS end
+  local starts, waitMs = math.huge, 0
+  if most > 0 then
+    starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
+    if starts == 0 then return 0, FULL_MS end
+  end
+  if every > 0 then
+    local first, now = nextStart(key, queue, every, time)
+    starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
+    if starts == 0 then waitMs = math.ceil((first - now) / 1000) end
+    if starts == 0 and every < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
+  end
+  return starts, waitMs
+end
+local function countTaken(key, queue, count)
+  redis.call('HINCRBY', key .. ':taken', queue, count)
+end
+local function noteStarts(key, queue, time, book, tags)
+  local rule = redis.call('HGET', key, queue)
+  if not rule or #tags == 0 then return end
+  local _, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  if most > 0 then
+    local places = key .. ':places:' .. queue
+    for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
+    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
+  end
+  if every > 0 then
+    local first = nextStart(key, queue, every, time) + #tags * every
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
+  end
+end
+local book, index = KEYS[1], KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local most, atWork = request.most, request.atWork
+local answer, facts, taken, bytes = {''}, {}, 0, 0
+local room = math.huge
+local function note(name, fact)
+  facts[name] = facts[name] or {}
+  table.insert(facts[name], fact)
+end
+local isPlain = redis.call('EXISTS', worker.marks, worker.rest, worker.deaths, worker.rules, worker.void) == 0
+local function has(key) return not isPlain and redis.call('EXISTS', key) == 1 end
+local hasMarks, hasDeaths, hasRules = has(worker.marks), has(worker.deaths), has(worker.rules)
+if has(worker.rest) then most, facts.rests = 0, true end
+if not isPlain and request.first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
+local queues, listsByStep, isAnyFilled = {}, {}, false
+for q, name in ipairs(request.queues) do
+  local queue, keys = {name = name, waiting = 0, tags = {}}, {}
+  for s, step in ipairs(request.steps) do keys[s] = worker.lists .. name .. step end
+  local s, unseen = 0, redis.call('EXISTS', unpack(keys))
+  while unseen > 0 and s < #keys do
+    s = s + 1
+    local length = redis.pcall('LLEN', keys[s])
+    if length ~= 0 then unseen = unseen - 1 end
+    if length ~= 0 and type(length) == 'number' then
+      listsByStep[s] = listsByStep[s] or {}
+      table.insert(listsByStep[s], {key = keys[s], queue = queue, left = length, number = (s - 1) * #request.queues + q - 1})
+      queue.waiting, isAnyFilled = queue.waiting + length, true
+    end
+  end
+  queues[q] = queue
+end
+local time = (isAnyFilled or hasRules) and redis.call('TIME')
+if isAnyFilled then redis.call('HLEN', book) end
+local function wanted(list)
+  local queue = list.queue
+  queue.starts = queue.starts or (hasRules and startsOf(worker.rules, queue.name, time) or math.huge)
+  if worker.mostBytes and bytes >= worker.mostBytes then return 0 end
+  return math.min(list.left, most - taken, room - atWork - taken, queue.starts - #queue.tags)
+end
+local entries, scores = {}, {}
+local function enterInBook()
+  if #entries == 0 then return end
+  redis.call('HSET', book, unpack(entries))
+  redis.call('ZADD', index, unpack(scores))
+  entries, scores = {}, {}
+end
+local byte, format = string.byte, string.format
+local function isObject(text)
+  if byte(text, 1) == 123 and byte(text, -1) == 125 then return true end
+  return string.find(text, '^%s*{') and string.find(text, '}%s*$', -100)
+end
+local function isWithdrawn(text)
+  local at = string.find(text, '"id":', 1, true)
+  local id = at and string.match(text, '^"id":%s*"([^"]*)"', at)
+  return id and redis.call('ZSCORE', worker.marks, id)
+end
+local function take(list, text)
+  local queue, at = list.queue, #entries
+  local tag = worker.tagHead .. queue.name .. format(':%d', request.first + taken)
+  queue.entryEnd = queue.entryEnd or ', "", ' .. cjson.encode(queue.name) .. ']'
+  entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson.encode(text)) .. queue.entryEnd
+  scores[at + 1], scores[at + 2] = time[1], tag
+  queue.tags[#queue.tags + 1] = tag
+  if hasMarks and isWithdrawn(text) then note('withdrawn', taken) end
+  answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
+  taken, bytes = taken + 1, bytes + #text
+  if at >= 998 then enterInBook() end
+end
+local MAKE_ROOM_MS = 10000
+local MOST_SKIPPED = 100
+local SKIPPED_BYTES_A_MS, LONGEST_CLOSED_MS = 16384, 10000
+local function suspicionIn(text)
+  local at = string.find(text, '"arpeggio_suspect":', 1, true)
+  if not at then return end
+  local death, atOnce = string.match(text, '^"arpeggio_suspect":%s*%[%d+,%s*"([^"]*)",%s*(%d+)%]', at)
+  if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(atOnce) end
+end
+local function makesRoomFor(death)
+  local key = worker.deaths .. ':' .. death
+  local set = redis.pcall('SET', key, worker.tagHead, 'NX', 'PX', MAKE_ROOM_MS)
+  if set and set.ok then return true end
+  return redis.call('GET', key) == worker.tagHead and redis.call('PEXPIRE', key, MAKE_ROOM_MS) == 1
+end
+local function closeToBusyWorkers(list, death, copiedBytes)
+  local forMs = math.min(math.floor(copiedBytes / SKIPPED_BYTES_A_MS), LONGEST_CLOSED_MS)
+  if death and forMs > 0 then redis.pcall('SET', worker.deaths .. ':in:' .. list.key, death, 'PX', forMs) end
+end
+local function deathThatCloses(list)
+  local death = atWork > 0 and redis.call('GET', worker.deaths .. ':in:' .. list.key)
+  return death and redis.call('HEXISTS', worker.deaths, death) == 1 and death
+end
+local function mayRun(list, text)
+  local death, atOnce = suspicionIn(text)
+  if atWork + taken >= math.min(room, atOnce or room) then
+    list.skipped = list.skipped or {}
+    table.insert(list.skipped, text)
+    list.isClosed = #list.skipped >= MOST_SKIPPED
+    return false
+  end
+  if death then
+    room = math.min(room, atOnce)
+    note('suspects', {at = taken, death = death, atOnce = atOnce})
+  end
+  return true
+end
+local function putBackSkipped(list)
+  if not list.skipped then return end
+  local copiedBytes = 0
+  for at = #list.skipped, 1, -1 do
+    redis.call('RPUSH', list.key, list.skipped[at])
+    copiedBytes = copiedBytes + #list.skipped[at]
+  end
+  facts.leavesSome = true
+  closeToBusyWorkers(list, suspicionIn(list.skipped[1]), copiedBytes)
+end
+local function takeSuspectsFirst(list, takeFrom)
+  local death, atOnce = deathThatCloses(list), 0
+  if death then
+    list.isClosed, facts.leavesSome = true, true
+  elseif wanted(list) > 0 then
+    local front = redis.call('LINDEX', list.key, -1) or ''
+    death, atOnce = suspicionIn(front)
+    if death and atWork + taken >= atOnce then closeToBusyWorkers(list, death, #front) end
+  end
+  if death and atWork + taken < atOnce then
+    room = math.min(room, atOnce)
+    takeFrom(list, math.huge)
+  elseif death and taken == 0 and makesRoomFor(death) then
+    most, facts.leavesSome, facts.makesRoom = 0, true, true
+  end
+end
+local function takeFrom(list, share)
+  local before = taken
+  while not list.isClosed do
+    local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
+    if count <= 0 then break end
+    local texts = redis.call('RPOP', list.key, count) or {}
+    list.left = #texts < count and 0 or list.left - count
+    for at = 1, #texts do
+      if not hasDeaths or mayRun(list, texts[at]) then take(list, texts[at]) end
+    end
+  end
+  return taken - before
+end
+local function eachList(visit)
+  for s = 1, #request.steps do
+    for _, list in ipairs(listsByStep[s] or {}) do visit(list) end
+  end
+end
+if isAnyFilled then
+  if hasDeaths then eachList(function(list) if most > 0 then takeSuspectsFirst(list, takeFrom) end end) end
+  for s = 1, #request.steps do
+    local lists = listsByStep[s]
+    local share = lists and worker.takesTurns and #lists > 1 and 1 or math.huge
+    while lists and taken < most do
+      local count = 0
+      for _, list in ipairs(lists) do count = count + takeFrom(list, share) end
+      if count == 0 or share > 1 then break end
+    end
+  end
+  if hasDeaths then eachList(putBackSkipped) end
+  enterInBook()
+end
+if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end
+for _, queue in ipairs(queues) do
+  local hasMessages, isOpen = queue.waiting > #queue.tags, true
+  if #queue.tags > 0 then countTaken(worker.rules, queue.name, #queue.tags) end
+  local rule = hasRules and redis.call('HGET', worker.rules, queue.name)
+  if rule then
+    noteStarts(worker.rules, queue.name, time, book, queue.tags)
+    local count, againMs = startsOf(worker.rules, queue.name, time)
+    local weight = tonumber(string.match(rule, '^%d+ %d+ %d+ (%d+)'))
+    if count < math.huge then note('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
+    if weight then note('weights', {queue = queue.name, weight = weight}) end
+    isOpen = count > 0
+  end
+  if hasMessages and isOpen and taken > 0 then facts.hasMore = true end
+  if worker.bells then
+    redis.call('DEL', worker.bells .. queue.name)
+    if hasMessages and isOpen then ring(worker.bells .. queue.name) end
+  end
+end
+answer[1] = cjson.encode(facts)
+return answer
+"""
+LIST_TAGS_LUA = r"""
+local book, request = KEYS[1], cjson.decode(ARGV[1])
+if request.voidBelow and request.voidBelow > tonumber(redis.call('GET', request.void) or '0') then
+  redis.call('HDEL', book, '')
+  redis.call('SET', request.void, string.format('%d', request.voidBelow), 'EX', 3600)
+end
+local tags = {}
+for _, tag in ipairs(redis.call('HKEYS', book)) do
+  if string.sub(tag, 1, #request.podHead) == request.podHead then tags[#tags + 1] = tag end
+end
+return tags
+"""
+HAND_BACK_LUA = r"""
+local function ring(bell)
+  redis.call('LPUSH', bell, '1')
+  redis.call('LTRIM', bell, 0, 64 - 1)
+end
+local book, index = KEYS[1], KEYS[2]
+local moved, bells = 0, {}
+for i = 1, #ARGV, 4 do
+  local tag, list, bell, text = unpack(ARGV, i, i + 3)
+  if type(redis.pcall('LLEN', list)) == 'number' and redis.call('HDEL', book, tag) == 1 then
+    redis.call('ZREM', index, tag)
+    redis.call('RPUSH', list, text)
+    if bell ~= '' then bells[bell] = true end
+    moved = moved + 1
+  end
+end
+for bell in pairs(bells) do ring(bell) end
+return moved
 """
 
 # Messages that wait for their eta (io/brokers/redis/schedule-script.ts)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import time
-from collections import Counter
 
 from celery.worker import state
 from celery.worker.request import Request
@@ -11,8 +10,6 @@ from celery.worker.request import Request
 
 class WorkDone:
     def __init__(self) -> None:
-        # By queue, the tasks that have begun since the last report.
-        self.begun: Counter[str] = Counter()
         self._ended = 0
         self._seconds = 0.0
 

@@ -22,6 +22,7 @@ import { valueVolumePath, volumeTroubles } from '#core/connection/value-volume.t
 import { routeAttribute } from '#core/from-celery/declared-options.ts';
 import { recordBytesKey, recordKey, writeNotesScript } from '#io/attempts/attempt-record.ts';
 import { BrokerKeys, DEAD_LETTERS } from '#io/brokers/broker-keys.ts';
+import { tagHead } from '#io/brokers/delivery-tag.ts';
 import { REPORTED } from '#io/brokers/redis/celery-books.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
 import { scheduleScript } from '#io/brokers/redis/schedule-script.ts';
@@ -51,6 +52,9 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     STARTS_KEY: keys.counter(''),
     LEASE_KEY: keys.lease(''),
     REST_KEY: keys.rest(''),
+    VOID_KEY: keys.void(''),
+    BELL_KEY: keys.bell(''),
+    TAG_START: tagHead('').slice(0, -1),
     WITHDRAWN_KEY: keys.marked,
     DEATHS_KEY: keys.deaths,
     DEAD_LETTERS_KEY: keys.dead(''),
@@ -59,7 +63,6 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     SEND_AGAIN_KEY: keys.back,
     QUEUE_RULES_KEY: keys.traffic,
     KEPT_FAILURES_KEY: keys.keptFailures,
-    TAKEN_KEY: keys.taken,
     PRIORITY_SEPARATOR: usualPriorityLists.separator,
     PRIORITY_STEPS: usualPriorityLists.steps,
   },

@@ -9,6 +9,9 @@ export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
 /** The scripts that both runtimes call. `queueRules` is `queueRulesLua` in TypeScript and `QUEUE_RULES_LUA` in Python. */
 const shared: Readonly<Record<string, string>> = {
   queueRules: 'io/brokers/queue-rules.lua',
+  takeFromRedis: 'io/brokers/redis/held-messages/take.lua',
+  listTags: 'io/brokers/redis/held-messages/list-tags.lua',
+  handBack: 'io/brokers/redis/held-messages/hand-back.lua',
 };
 
 /** Functions that scripts in TypeScript's strings begin with. */

@@ -7,10 +7,9 @@ import { startRedis, type RunningRedis } from '../support/redis.ts';
 
 let redis: RunningRedis;
 let proxy: Server;
-let isMute = false;
 const sockets = new Set<Socket>();
 
-/** Hands everything on; while it is mute, what the server answers is lost. */
+/** Hands everything on. */
 function relay(inward: Socket): void {
   const outward = connect(Number(new URL(redis.url).port), '127.0.0.1');
   for (const socket of [inward, outward]) {
@@ -18,7 +17,7 @@ function relay(inward: Socket): void {
     socket.on('error', () => undefined).on('close', () => sockets.delete(socket));
   }
   inward.on('data', (chunk) => outward.write(chunk)).on('close', () => outward.destroy());
-  outward.on('data', (chunk) => isMute || inward.write(chunk)).on('close', () => inward.destroy());
+  outward.on('data', (chunk) => inward.write(chunk)).on('close', () => inward.destroy());
 }
 
 function client(port: number) {
@@ -36,35 +35,6 @@ afterAll(async () => {
   proxy.close();
   for (const socket of sockets) socket.destroy();
   await redis.stop();
-});
-
-test('what a claim took whose answer was lost goes back and is claimed again, in order', async () => {
-  const [own, direct] = [client((proxy.address() as AddressInfo).port), client(Number(new URL(redis.url).port))];
-  const results = { db: 0, prefix: '', expiresSeconds: 60 };
-  const options = { client: own, openBlocking: () => direct.duplicate(), db: 0, prefix: '', queues: ['q'], results };
-  const consumer = await openRedisConsumer({ ...options, podUid: 'pod' });
-  expect(await consumer.claim(2)).toEqual([]);
-  await direct.lpush('q', '{"id": "first"}', 'no "json"', '{"id": "last"}');
-
-  isMute = true;
-  const lost = consumer.claim(2);
-  await expect.poll(() => direct.hlen('unacked')).toBe(2);
-  for (const socket of sockets) socket.destroy();
-  isMute = false;
-  await expect(lost).rejects.toThrow('the broker did not answer');
-
-  const texts: string[] = [];
-  await expect
-    .poll(async () => {
-      texts.push(...(await consumer.claim(3).catch(() => [])).map(({ text }) => text));
-      return texts.length;
-    })
-    .toBe(3);
-  expect(texts).toEqual(['{"id": "first"}', 'no "json"', '{"id": "last"}']);
-  expect(await direct.hlen('unacked')).toBe(3);
-  consumer.close();
-  own.disconnect();
-  direct.disconnect();
 });
 
 test('what the server has forgotten that it was done goes back once the connection is made anew', async () => {
@@ -96,24 +66,6 @@ test('what the server has forgotten that it was done goes back once the connecti
   expect(await direct.hlen('unacked')).toBe(3);
   consumer.close();
   own.disconnect();
-  direct.disconnect();
-});
-
-test('what could not be handed back while the server took no writes goes back with the next claim', async () => {
-  const direct = client(Number(new URL(redis.url).port));
-  await direct.flushall();
-  const results = { db: 0, prefix: '', expiresSeconds: 60 };
-  const options = { client: direct, openBlocking: () => direct.duplicate(), db: 0, prefix: '', queues: ['q'], results };
-  const consumer = await openRedisConsumer({ ...options, podUid: 'pod' });
-  await direct.lpush('q', '{"id": "first"}', '{"id": "second"}');
-  const taken = await consumer.claim(2);
-
-  await direct.config('SET', 'min-replicas-to-write', '1');
-  await expect(consumer.handBack(taken)).rejects.toThrow('NOREPLICAS');
-  await expect(consumer.claim(2)).rejects.toThrow('NOREPLICAS');
-  await direct.config('SET', 'min-replicas-to-write', '0');
-  expect((await consumer.claim(2)).map(({ text }) => text)).toEqual(['{"id": "first"}', '{"id": "second"}']);
-  consumer.close();
   direct.disconnect();
 });
 

@@ -3,8 +3,15 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { lossesOf } from '#core/celery/redelivery.ts';
-import type { Consumer, Delivery, Settlement } from '#io/brokers/broker.ts';
-import type { BrokerUnderTest } from './broker-suite.ts';
+import type { Broker, Consumer, Delivery, Settlement } from '#io/brokers/broker.ts';
+
+/** What the workers of both runtimes do with messages. */
+export type Taker = Pick<Consumer, 'incarnation' | 'isResting' | 'claim' | 'settle' | 'handBack'>;
+
+interface WithTakers {
+  readonly broker: Broker;
+  readonly consume: (podUid: string, queues: readonly string[]) => Promise<Taker>;
+}
 
 let last = 0;
 
@@ -24,7 +31,7 @@ const ids = (deliveries: readonly Delivery[]): readonly string[] => deliveries.m
 const done = ({ tag }: Delivery): Settlement => ({ publications: [], results: [], deadLetters: [], tag });
 
 /** What every broker promises of tasks that were in a worker's hands when it died. */
-export function suspectsSuite(name: string, open: () => Promise<BrokerUnderTest>): void {
+export function suspectsSuite(name: string, open: () => Promise<WithTakers>): void {
   describe(`suspects of a death: ${name}`, () => {
     async function lab() {
       const { broker, consume } = await open();
@@ -36,7 +43,7 @@ export function suspectsSuite(name: string, open: () => Promise<BrokerUnderTest>
         const draft = { id, task: 't', argsText, kwargsText, queue, priority, deliveryTag: id, eta: eta ?? null };
         return broker.publish([{ queue, priority, text: encodeTaskMessage(draft) }]);
       };
-      const worker = (pod = `${podUid}-${(pods += 1)}`): Promise<Consumer> => consume(pod, [queue]);
+      const worker = (pod = `${podUid}-${(pods += 1)}`): Promise<Taker> => consume(pod, [queue]);
       /** A worker takes these together and dies. */
       const dieWith = async (...names: readonly string[]): Promise<void> => {
         for (const id of names) await send(id);

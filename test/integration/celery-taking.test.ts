@@ -73,17 +73,31 @@ test.each<Partial<LaunchOptions>>([
 
 test('a request that reaches Redis after the worker has given it up takes nothing', async () => {
   const { client, link, begun, untilSettled } = await lab();
-  const request = await link.hold('request', (data) => data.includes('\r\ntake\r\n'));
+  const request = await link.hold('request', (data) => data.includes('"atWork"'));
   request.cut();
   await client.lpush('celery', nap('first'));
   await expect.poll(begun, within).toEqual(['first']);
   await untilSettled();
-  const next = await link.hold('request', (data) => data.includes('\r\ntake\r\n'));
+  const next = await link.hold('request', (data) => data.includes('"atWork"'));
   await client.lpush('celery', nap('second'));
   await request.arrive();
   expect(await client.llen('celery')).toBe(1);
   next.cut();
   await expect.poll(begun, within).toEqual(['first', 'second']);
+});
+
+test('a task whose end Redis has forgotten, as in a fail-over, runs again on the next connection', async () => {
+  const { client, begun, untilSettled } = await lab({ pool: 'threads' });
+  await client.hset('arp:traffic', 'celery', '0 1 0');
+  await client.lpush('celery', nap('ended'));
+  await expect.poll(begun, within).toEqual(['ended']);
+  await untilSettled();
+  const [book = '', tag = ''] = (await client.zrange('arp:traffic:places:celery', '0', '0')).join().split('\n');
+  await client.hset(book, tag, `[${nap('ended')}, "", "celery"]`);
+  await client.lpush('celery', nap('next'));
+  await client.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
+  await expect.poll(begun, within).toEqual(['ended', 'ended', 'next']);
+  await untilSettled();
 });
 
 test.each([

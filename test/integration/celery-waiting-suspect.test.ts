@@ -32,7 +32,11 @@ test.each([
       runPython({ app, redisUrl }, [connect, ...calls.map((call) => `app.send_task('wait', ${call})`)].join('\n'));
 
     await client.hset(`${prefix}arp:deaths`, 'dead.1', 1);
-    await send("['other']", "['suspect'], headers={'arpeggio_suspect': [0, 'dead.1', 1]}");
+    const suspect = "['suspect'], headers={'arpeggio_suspect': [0, 'dead.1', 1]}";
+    await send("['other']", isRedis ? `${suspect}, queue='aside'` : suspect);
+    // Redis gives a busy worker no suspect that it recognises. This one stands for those that the worker has already.
+    const aside = await client.rpop('aside');
+    if (aside !== null) await client.lpush('celery', aside.replace('"arpeggio_suspect":', '"arpeggio_suspect" :'));
     // The books give a task that waits a time in the far future.
     await until(async () => expect(await client.zcount(book.unackedIndex, Date.now() / 1_000 + 1e8, '+inf')).toBe(1));
     await until(async () => expect(await client.lrange('begun', 0, -1)).toEqual(['other']));

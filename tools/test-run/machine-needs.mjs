@@ -12,7 +12,7 @@ const GIGABYTES = { first: 10, later: 4 };
 
 const withServers = OTHER_SUITES;
 const withRedis = ['conformance', 'end-to-end', ...withServers];
-const withPython = ['static', 'unit', 'golden', 'end-to-end', ...withServers];
+const withPython = ['static', 'unit', 'golden', 'conformance', 'end-to-end', ...withServers];
 
 /** `isMet` looks at the machine. A need with `packages` is met by installing these Debian packages. */
 const needs = [

@@ -15,7 +15,7 @@ const LISTS = [
     { name: 'asynq', neededBy: ['integration'] },
   ],
   [
-    { name: 'the newest Celery', neededBy: ['golden', 'end-to-end'] },
+    { name: 'the newest Celery', neededBy: ['golden', 'conformance', 'end-to-end'] },
     { name: 'the peers of our cron', neededBy: ['golden'] },
     { name: "Redis's image", neededBy: ['conformance', 'integration'] },
     { name: "a server of S3's protocol", neededBy: [...withServers, 'cluster'] },

@@ -29,7 +29,7 @@ interface Claim extends ClaimRequest {
 }
 
 /**
- * Claims messages like the claim script in Redis: suspects first, with few other tasks beside them. The result depends
+ * Claims messages like `take.lua` in Redis: suspects first, with few other tasks beside them. The result depends
  * only on the state of the broker.
  */
 export function claimMessages(broker: MemoryBroker, request: ClaimRequest): readonly Delivery[] {

@@ -2,6 +2,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { WorkerEnd } from '../broker.ts';
 import { parseBook, type CeleryBook } from '../celery-book.ts';
 import { MARKED_SECONDS } from '../broker-keys.ts';
+import { byTaking } from '../delivery-tag.ts';
 import { wasBegun } from '../lost-messages.ts';
 import { answered } from './answered.ts';
 import { CeleryQueues, placeIn } from './celery-queues.ts';
@@ -71,7 +72,7 @@ export class CeleryBooks {
     const index = await answered(client.zrange(book.unackedIndex, '0', '-1'));
     const reportedMs = Number((await answered(client.zscore(book.unackedIndex, REPORTED))) ?? 0) * 1_000;
     const isOfRabbit = await this.#isOfRabbit(name);
-    const tags = index.filter((tag) => tag !== REPORTED);
+    const tags = index.filter((tag) => tag !== REPORTED).sort(byTaking);
     const held = {
       incarnation: `${podUid}.${n}`,
       book,

@@ -1,5 +1,5 @@
 import type { WorkerEnd } from '../broker.ts';
-import { parseTag } from '../delivery-tag.ts';
+import { byTaking, parseTag } from '../delivery-tag.ts';
 import { wasBegun } from '../lost-messages.ts';
 import { answered } from './answered.ts';
 import { handBackHeld, type HandBackPorts } from './hand-back-held.ts';
@@ -55,12 +55,6 @@ export class GoneWorkers {
     });
     return gone.sort(byTaking);
   }
-}
-
-/** Sorts tags by the time of the claim, since a Redis hash has no order. */
-function byTaking(a: string, b: string): number {
-  const [first, second] = [parseTag(a), parseTag(b)];
-  return (first?.n ?? 0) - (second?.n ?? 0) || (first?.number ?? 0) - (second?.number ?? 0);
 }
 
 /** The latest moment that a score may stand for. That of a claim is cut to whole seconds. */

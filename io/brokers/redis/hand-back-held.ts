@@ -5,13 +5,13 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { WorkerEnd } from '../broker.ts';
 import { DEATH_SECONDS, type Book, type BrokerKeys } from '../broker-keys.ts';
 import { lossOf } from '../lost-messages.ts';
+import { handBackLua } from '../lua-scripts.ts';
 import { answered } from './answered.ts';
 import { heldEntries, type HeldEntry } from './held-entries.ts';
 import type { QueueLists } from './queue-lists.ts';
 import { heldText, restoration, type LostMessage, type Move } from './restoration.ts';
-import { handBackScript } from './scripts.ts';
 
-const handBackAll = redisScript(handBackScript);
+const handBackAll = redisScript(handBackLua);
 
 /** The messages of gone worker processes. */
 export interface HeldMessages {

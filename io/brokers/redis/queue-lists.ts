@@ -45,11 +45,6 @@ export interface QueueListsOptions {
   readonly told?: PriorityLists | undefined;
 }
 
-export interface QueueList {
-  readonly queue: string;
-  readonly list: string;
-}
-
 /**
  * The Redis lists of Celery's queues. Applications can configure their names (`priority_steps`, `sep`). Arpeggio finds
  * messages under all of these names, and sends messages to the lists that the applications read.
@@ -104,17 +99,11 @@ export class QueueLists {
     return lists.filter((_list, index) => (lengths[index] ?? 0) > 0);
   }
 
-  /**
-   * All lists of several queues: by urgency, and within one step in the order of the queues. Also reads the queues'
-   * bindings in the background, for the next call.
-   */
-  placesOf(queues: readonly string[]): readonly QueueList[] {
+  /** All lists of several queues. Also reads the queues' bindings in the background, for the next call. */
+  listsOfAll(queues: readonly string[]): readonly string[] {
     void this.learn(queues);
     const separators = this.separators(queues);
-    const lists = queues.map((queue) => this.listsOf(queue, separators));
-    return (lists[0] ?? []).flatMap((_first, step) =>
-      queues.map((queue, index) => ({ queue, list: lists[index]?.[step] ?? queue })),
-    );
+    return queues.flatMap((queue) => this.listsOf(queue, separators));
   }
 
   /** The separators that may stand between the names of these queues and their priority steps. */

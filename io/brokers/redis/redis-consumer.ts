@@ -5,20 +5,23 @@ import { isCleared } from '#core/celery/suspicion.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { parseTag } from '../delivery-tag.ts';
+import { byTaking, parseTag, podHead } from '../delivery-tag.ts';
+import { handBackLua, listTagsLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { answered } from './answered.ts';
-import { nothingClaimed, RedisClaims, type Left } from './redis-claims.ts';
+import { heldEntries } from './held-entries.ts';
+import { nothingClaimed, RedisClaims, type Left } from './held-messages/take-messages.ts';
 import { QueueLists } from './queue-lists.ts';
 import { RedisControl, type RedisControlOptions } from './redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
 import { RedisSettlements, type Courier, type ResultsPlace } from './redis-settlements.ts';
 import { RedisWake } from './redis-wake.ts';
 import { heldText } from './restoration.ts';
-import { clearScript, handBackScript } from './scripts.ts';
+import { clearScript } from './scripts.ts';
 
-const handBackAll = redisScript(handBackScript);
+const handBackAll = redisScript(handBackLua);
+const listTags = redisScript(listTagsLua);
 const clearSuspects = redisScript(clearScript);
 
 export interface RedisConsumerOptions extends Omit<RedisControlOptions, 'openSubscriber'> {
@@ -68,8 +71,8 @@ class ConsumerOnRedis implements RedisConsumer {
   /** The tags of claimed messages that are neither finished nor handed back. For suspects with their death. */
   readonly #held = new ChurnMap<string, string | undefined>();
   #claimed = 0;
-  /** The first tag number of a claim that got no answer. */
-  #unansweredFrom: number | undefined;
+  /** Whether the latest claim got no answer. It may have claimed messages, or may still do so. */
+  #isUnanswered = false;
   /** Whether `unacked` may name this worker for messages that it does not have: see `#handBackUnknown`. */
   #isUnsure = false;
   /** Whether the latest claim found only messages that this worker may not take now. */
@@ -112,9 +115,9 @@ class ConsumerOnRedis implements RedisConsumer {
     const first = this.#claimed;
     // The numbers count as used before the answer comes: a call whose answer is lost may have used them.
     this.#claimed += most;
-    this.#unansweredFrom = first;
+    this.#isUnanswered = true;
     const claimed = await this.#claims.claimMessages({ most, first, atWork });
-    this.#unansweredFrom = undefined;
+    this.#isUnanswered = false;
     this.isResting = claimed === undefined;
     const { deliveries, leavesSome, makesRoom, left } = claimed ?? nothingClaimed;
     this.left = left;
@@ -182,30 +185,24 @@ class ConsumerOnRedis implements RedisConsumer {
    * message was finished, or that this pod's earlier process handed it back. Or an earlier attempt to hand back failed.
    */
   async #handBackUnknown(): Promise<void> {
-    const from = this.#isUnsure ? 0 : this.#unansweredFrom;
-    if (from === undefined) return;
+    if (!this.#isUnsure && !this.#isUnanswered) return;
     this.#isUnsure = false;
-    await this.handBack(await this.#unknownFrom(from).catch(this.#doubt));
-    this.#unansweredFrom = undefined;
+    await this.handBack(await this.#unknown().catch(this.#doubt));
+    this.#isUnanswered = false;
   }
 
-  /** Messages of this process from number `first` on. If `first` is 0, also those of earlier processes. */
-  async #unknownFrom(first: number): Promise<readonly Delivery[]> {
-    const { client, podUid } = this.#options;
+  async #unknown(): Promise<readonly Delivery[]> {
+    const { client, podUid, courier } = this.#options;
+    const { unacked } = this.#keys;
     const own = Number(this.incarnation.slice(podUid.length + 1));
-    const held = (await answered(client.hkeys(this.#keys.unacked)))
-      .flatMap((tag) => {
-        const parts = parseTag(tag);
-        const isKnown = this.#held.has(tag) || this.#options.courier?.hasTag(tag) === true;
-        return parts?.podUid === podUid && !isKnown ? [{ tag, ...parts }] : [];
-      })
-      .filter(({ n, number }) => (n === own ? number >= first : n < own && first === 0))
-      .sort((one, other) => one.n - other.n || one.number - other.number);
-    if (held.length === 0) return [];
-    const entries = await answered(client.hmget(this.#keys.unacked, ...held.map(({ tag }) => tag)));
-    return held.flatMap(({ tag, queue }, index) => {
-      const entry = entries[index];
-      return entry == null ? [] : [{ tag, queue, text: heldText(entry) }];
-    });
+    const voidBelow = this.#isUnanswered ? this.#claimed : undefined;
+    const request = JSON.stringify({ podHead: podHead(podUid), void: this.#keys.void(this.incarnation), voidBelow });
+    const recorded = (await answered(listTags.run(client, [unacked], [request]))) as readonly string[];
+    const isUnknown = (tag: string): boolean =>
+      (parseTag(tag)?.n ?? Infinity) <= own && !this.#held.has(tag) && courier?.hasTag(tag) !== true;
+    const unknown: Delivery[] = [];
+    for await (const part of heldEntries(client, unacked, recorded.filter(isUnknown).sort(byTaking)))
+      unknown.push(...part.map(([tag, entry]) => ({ tag, queue: parseTag(tag)?.queue ?? '', text: heldText(entry) })));
+    return unknown;
   }
 }

@@ -123,7 +123,7 @@ export class RedisWake {
 
   async #look(): Promise<void> {
     const { client, keys, lists, podUid } = this.#options;
-    const watched = lists.placesOf(this.#open()).map(({ list }) => list);
+    const watched = lists.listsOfAll(this.#open());
     try {
       if ((await client.exists(...watched, keys.rest(podUid))) > 0) this.#wake?.();
     } catch {

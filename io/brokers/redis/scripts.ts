@@ -85,26 +85,6 @@ return tags
 `;
 
 /**
- * Moves claimed messages to the front of their queues. If a tag is gone, another client has moved its message. If the
- * key of its list has another type, a message stays in `unacked`, or it would be lost. KEYS: unacked, unacked_index.
- * ARGV: for each message its tag, its list, its queue's bell (empty: no worker waits for this list) and its text.
- */
-export const handBackScript = `${ringLua}
-local moved, rung = 0, {}
-for i = 1, #ARGV, 4 do
-  local length = redis.pcall('LLEN', ARGV[i + 1])
-  if type(length) == 'number' and redis.call('HDEL', KEYS[1], ARGV[i]) == 1 then
-    redis.call('ZREM', KEYS[2], ARGV[i])
-    redis.call('RPUSH', ARGV[i + 1], ARGV[i + 3])
-    if ARGV[i + 2] ~= '' then rung[ARGV[i + 2]] = true end
-    moved = moved + 1
-  end
-end
-for bell in pairs(rung) do ring(bell) end
-return moved
-`;
-
-/**
  * Renews a worker's lease and the scores of its messages. Returns the tags that no longer belong to the worker. Also
  * raises a pod counter that was lost with the server's data, so that the next process does not get this one's number.
  * KEYS: lease, unacked, unacked_index, the pod's counter. ARGV: the lease's text, milliseconds to live, the number of

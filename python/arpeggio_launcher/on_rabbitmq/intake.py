@@ -124,7 +124,7 @@ class RabbitIntake(Intake):
         except Exception:
             return False  # There is no connection now, or no such queue.
 
-    def return_left_behind(self) -> None:
+    def compare_record(self) -> None:
         """RabbitMQ returns them by itself."""
 
     def _take(self, request: Request, since: float | None = None) -> None:

@@ -1,7 +1,7 @@
 """Asks Redis for as many messages as the worker may begin, and hands them to Celery.
 
-A message is in the books before the worker hears of it (`take_script.py`). Other channels than that for tasks, such as
-those of remote control and of the application's own consumers, stay as kombu made them.
+A message is in the books before the worker hears of it (`held_messages.py`). Other channels than that for tasks, such
+as those of remote control and of the application's own consumers, stay as kombu made them.
 """
 
 from __future__ import annotations
@@ -23,30 +23,39 @@ from ..orders import Orders
 from ..pod import Pod
 from ..servers import REDIS_ERRORS
 from ..suspects.isolation import Isolation
+from ..unreadable.faults import envelope_in
 from ..unreadable.screening import Screening
+from .held_messages import HeldMessages, Taken
 from .lost_connection import LostConnection
-from .taker import Taken, Taker, Unanswered
+from .taker import Taker
 
 
 class RedisIntake(Intake):
     def __init__(self, pod: Pod, books: Books, orders: Orders, isolation: Isolation, screening: Screening) -> None:
         super().__init__(pod, orders, isolation)
-        self.lost_connection = LostConnection(books)
+        self._held = HeldMessages(books)
+        self.lost_connection = LostConnection(books, self._held)
         self.taker: Taker | None = None
         self._books = books
         self._screening = screening
-        self._unanswered = Unanswered(books)
+        # The latest channel for tasks. Also when it is closed, it knows the names of the lists.
+        self._channel: Channel = None
         # The message that Celery is getting, and its tag, until kombu counts it as delivered.
         self._delivering: tuple[object, str] | None = None
 
-    def start_taking(self, start: Callable[..., None], step: object, consumer: Consumer) -> None:
-        start(step, consumer)
-        self._stop_taking()
-        self.taker = consumer.task_consumer.channel.arpeggio_taker = Taker(consumer, self._books, self._unanswered)
+    def start_taking(self, consumer: Consumer) -> None:
+        self.stop_taking()
+        self._channel = consumer.task_consumer.channel
+        self.taker = self._channel.arpeggio_taker = Taker(consumer, self._books, self._held, self._orders)
 
-    def stop_taking(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
-        self._stop_taking()
-        return on_close(consumer)
+    def stop_taking(self) -> None:
+        taker, self.taker = self.taker, None
+        if taker:
+            taker.abandon_request()
+            taker.watch.close()
+            self._held.give_up([])  # The next connection may lead to another server.
+        with contextlib.suppress(*REDIS_ERRORS):
+            self.compare_record()
 
     def ask_if_due(self, brpop_start: Callable[..., None], channel: Channel, *args: Any, **kwargs: Any) -> None:
         """kombu calls this in each turn of its loop in which it waits for no answer and has room for a message."""
@@ -54,9 +63,9 @@ class RedisIntake(Intake):
         if taker is None:
             brpop_start(channel, *args, **kwargs)
         elif taker is self.taker and time.monotonic() >= taker.due_at and not self.is_closed():
-            if self._unanswered.requests:
+            if self._held.is_unsure():
                 with contextlib.suppress(*REDIS_ERRORS):
-                    self._unanswered.give_back()
+                    self.compare_record()
             self._ask(taker)
 
     def read_answer(self, brpop_read: Callable[..., Any], channel: Channel, **options: Any) -> Any:
@@ -92,11 +101,14 @@ class RedisIntake(Intake):
         """kombu moves the message from the books to its queue."""
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
-        request.message.has_ended = not returns  # See `lost_connection.py`.
+        tag = request.message.delivery_tag
+        if not returns:
+            self._books.to_remove.add(tag)
+        elif request.message.channel.closed:
+            self._held.give_up([tag])
 
     def may_still_receive(self) -> bool:
-        taker = self.taker
-        return bool((taker and taker.request) or self._unanswered.requests)
+        return bool(self._held.request) or self._held.is_unsure()
 
     def tag_of(self, request: Request) -> str:
         tag: str = request.message.delivery_tag
@@ -116,11 +128,15 @@ class RedisIntake(Intake):
             held, *lengths = pipe.execute()
         return not held and any(lengths)
 
-    def return_left_behind(self) -> None:
-        self._unanswered.give_back()
-        taker = self.taker
-        if taker and not taker.channel.closed:
-            self.lost_connection.return_left_behind(taker.channel)
+    def compare_record(self) -> None:
+        self._held.compare_record(self._list_of)
+
+    def _list_of(self, queue: str, text: bytes) -> str:
+        try:
+            priority = self._channel._get_message_priority(envelope_in(text), reverse=False)
+        except Exception:  # The text is no message.
+            priority = 0
+        return str(self._channel._q_for_pri(queue, priority))
 
     def _lists_without_rules(self, consumer: Consumer) -> Iterator[str]:
         """Somebody may have told the worker to leave a queue alone. What waits in a queue with rules may have to."""
@@ -128,14 +144,6 @@ class RedisIntake(Intake):
         for queue in tasks.queues if tasks else []:
             if queue.name not in self._orders.queue_rules:
                 yield from (tasks.channel._q_for_pri(queue.name, step) for step in tasks.channel.priority_steps)
-
-    def _stop_taking(self) -> None:
-        taker, self.taker = self.taker, None
-        if taker:
-            taker.abandon_request()
-            taker.watch.close()
-        with contextlib.suppress(*REDIS_ERRORS):
-            self._unanswered.give_back()
 
     def _ask(self, taker: Taker) -> None:
         channel, pod, weight_of = taker.channel, self._pod, self._orders.weight_of
@@ -148,18 +156,19 @@ class RedisIntake(Intake):
         if self._orders.queue_rules and any(weight_of(queue) != 1 for queue in queues):
             # The queue that comes first is served first. Those with a higher weight come first more often.
             queues, most = sorted(queues, key=lambda queue: -(random.random() ** (1 / weight_of(queue)))), 1
-        taker.ask(queues, max(1, most))
+        taker.ask(queues, max(1, most), len(state.reserved_requests))
 
     def _deliver(self, channel: Channel, taken: Taken) -> None:
-        envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._books.forget(taken.tag))
-        if envelope is None:
-            return
-        self._delivering = (envelope, taken.tag)
+        self._delivering = (None, taken.tag)
         try:
+            envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._books.forget(taken.tag))
+            if envelope is None:
+                return
+            self._delivering = (envelope, taken.tag)
             channel.connection._deliver(envelope, taken.queue)
         except BaseException:
             if self._delivering:
-                self.lost_connection.left_behind.add(taken.tag)
+                self._held.give_up([taken.tag])
             raise
         if self._delivering:  # The application has declared the queue with `no_ack`.
             self._books.forget(taken.tag)

@@ -16,13 +16,13 @@ from ..books_of_held_messages import Books
 from ..running_tasks import requests_in_work
 from ..shared_with_operator import DELIVERIES_HEADER
 from ..suspects.losses import count_in
+from .held_messages import HeldMessages
 
 
 class LostConnection:
-    def __init__(self, books: Books) -> None:
+    def __init__(self, books: Books, held: HeldMessages) -> None:
         self._books = books
-        # The tags of the messages in the books that the worker gave up and could not put back.
-        self.left_behind: set[str] = set()
+        self._held = held
 
     def remove_now_or_later(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
         if not hasattr(qos.channel, 'arpeggio_taker'):
@@ -36,22 +36,29 @@ class LostConnection:
         if state.should_terminate is None:
             for request in requests_in_work():
                 qos._delivered.pop(request.message.delivery_tag, None)
-        for tag, message in list(qos._delivered.items()):
-            if getattr(message, 'has_ended', False):  # Celery was about to remove it.
-                self._books.to_remove.add(tag)
-                qos._delivered.pop(tag, None)
+        for tag in list(self._books.to_remove):
+            qos._delivered.pop(tag, None)
+        tags = list(qos._delivered)
         try:
             return restore(qos, *args, **kwargs)
-        except Exception:
-            # The broker itself is away.
-            self.left_behind.update(qos._delivered)
+        except Exception:  # The broker itself is away.
             qos._delivered.clear()
             return None
+        finally:
+            self._held.give_up(tags)
 
-    def return_left_behind(self, channel: Channel) -> None:
-        for tag in list(self.left_behind):
-            channel.qos.restore_by_tag(tag)
-            self.left_behind.discard(tag)
+    def return_now_or_later(self, reject: Callable[..., None], qos: QoS, tag: str, requeue: bool = False) -> None:
+        if not hasattr(qos.channel, 'arpeggio_taker'):
+            reject(qos, tag, requeue)
+        elif not requeue:
+            qos.ack(tag)
+        else:
+            try:
+                reject(qos, tag, requeue)
+                self._books.held.discard(tag)
+            except Exception:  # The channel has ended while the task ran.
+                virtual.QoS.ack(qos, tag)
+                self._held.give_up([tag])
 
 
 def mark_as_unbegun(

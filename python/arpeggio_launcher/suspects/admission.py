@@ -23,7 +23,6 @@ from ..endings.request_hook import RequestHook
 from ..intake import Intake
 from ..pod_status import log
 from ..servers import REDIS_ERRORS
-from ..work_done import WorkDone
 from .isolation import Isolation
 from .losses import PoisonMessage, why_not_run
 
@@ -44,7 +43,6 @@ class Admission:
     withdrawals: Withdrawals
     intake: Intake
     isolation: Isolation
-    work: WorkDone
     requests: RequestHook
 
     def admit(self, process_task: Callable[..., Any], worker: WorkController, request: Request) -> Any:
@@ -55,7 +53,6 @@ class Admission:
             may_run = self._may_run_without_redis(worker, request, error)
         if not may_run:
             return process_task(worker, NotRun())
-        self.work.begun[self.intake.queue_of(request)] += 1
         return process_task(worker, request)
 
     def _may_run(self, worker: WorkController, request: Request) -> bool:

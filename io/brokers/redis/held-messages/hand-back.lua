@@ -1,0 +1,22 @@
+-- Moves messages from a book to the front of their lists, and returns how many. The last one ends up first.
+--
+-- KEYS: the book and its index. ARGV: for each message its tag, its list, its queue's bell (empty: no worker waits for
+-- this list) and its text.
+
+--include ../ring.lua
+
+local book, index = KEYS[1], KEYS[2]
+local moved, bells = 0, {}
+for i = 1, #ARGV, 4 do
+  local tag, list, bell, text = unpack(ARGV, i, i + 3)
+  -- If the key has another type, the message stays in the book, or it would be lost. If the tag is gone, another client
+  -- has moved the message.
+  if type(redis.pcall('LLEN', list)) == 'number' and redis.call('HDEL', book, tag) == 1 then
+    redis.call('ZREM', index, tag)
+    redis.call('RPUSH', list, text)
+    if bell ~= '' then bells[bell] = true end
+    moved = moved + 1
+  end
+end
+for bell in pairs(bells) do ring(bell) end
+return moved

@@ -1,0 +1,79 @@
+-- The part of `take.lua` for suspects of a death (`core/celery/suspicion.ts`). They come first, but only a worker with
+-- few enough tasks gets one. If all workers are busy, one of them makes room: it takes nothing else until the suspect
+-- fits or another worker has it. The others skip the suspect.
+
+-- A busy worker that makes room has to say so again within this time. After that another worker may do it.
+local MAKE_ROOM_MS = 10000
+-- How many messages of one list are skipped to reach those behind them.
+local MOST_SKIPPED = 100
+-- Skipping makes the server copy messages. For each so many bytes, the list is closed to busy workers for a millisecond.
+local SKIPPED_BYTES_A_MS, LONGEST_CLOSED_MS = 16384, 10000
+
+-- A mark counts only while its death is unexplained.
+local function suspicionIn(text)
+  local at = string.find(text, '"arpeggio_suspect":', 1, true)
+  if not at then return end
+  local death, atOnce = string.match(text, '^"arpeggio_suspect":%s*%[%d+,%s*"([^"]*)",%s*(%d+)%]', at)
+  if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(atOnce) end
+end
+
+local function makesRoomFor(death)
+  local key = worker.deaths .. ':' .. death
+  local set = redis.pcall('SET', key, worker.tagHead, 'NX', 'PX', MAKE_ROOM_MS)
+  if set and set.ok then return true end
+  return redis.call('GET', key) == worker.tagHead and redis.call('PEXPIRE', key, MAKE_ROOM_MS) == 1
+end
+
+local function closeToBusyWorkers(list, death, copiedBytes)
+  local forMs = math.min(math.floor(copiedBytes / SKIPPED_BYTES_A_MS), LONGEST_CLOSED_MS)
+  if death and forMs > 0 then redis.pcall('SET', worker.deaths .. ':in:' .. list.key, death, 'PX', forMs) end
+end
+
+local function deathThatCloses(list)
+  local death = atWork > 0 and redis.call('GET', worker.deaths .. ':in:' .. list.key)
+  return death and redis.call('HEXISTS', worker.deaths, death) == 1 and death
+end
+
+-- Judges a message that has left its list. One that this worker may not run is kept for `putBackSkipped`.
+local function mayRun(list, text)
+  local death, atOnce = suspicionIn(text)
+  if atWork + taken >= math.min(room, atOnce or room) then
+    list.skipped = list.skipped or {}
+    table.insert(list.skipped, text)
+    list.isClosed = #list.skipped >= MOST_SKIPPED
+    return false
+  end
+  if death then
+    room = math.min(room, atOnce)
+    note('suspects', {at = taken, death = death, atOnce = atOnce})
+  end
+  return true
+end
+
+local function putBackSkipped(list)
+  if not list.skipped then return end
+  local copiedBytes = 0
+  for at = #list.skipped, 1, -1 do
+    redis.call('RPUSH', list.key, list.skipped[at])
+    copiedBytes = copiedBytes + #list.skipped[at]
+  end
+  facts.leavesSome = true
+  closeToBusyWorkers(list, suspicionIn(list.skipped[1]), copiedBytes)
+end
+
+local function takeSuspectsFirst(list, takeFrom)
+  local death, atOnce = deathThatCloses(list), 0
+  if death then
+    list.isClosed, facts.leavesSome = true, true
+  elseif wanted(list) > 0 then
+    local front = redis.call('LINDEX', list.key, -1) or ''
+    death, atOnce = suspicionIn(front)
+    if death and atWork + taken >= atOnce then closeToBusyWorkers(list, death, #front) end
+  end
+  if death and atWork + taken < atOnce then
+    room = math.min(room, atOnce)
+    takeFrom(list, math.huge)
+  elseif death and taken == 0 and makesRoomFor(death) then
+    most, facts.leavesSome, facts.makesRoom = 0, true, true
+  end
+end

@@ -1,0 +1,139 @@
+import type { Redis } from 'ioredis';
+import { listEndings } from '#core/celery/queue-key.ts';
+import { inWeightedOrder } from '#core/traffic/weighted-order.ts';
+import { processTimers } from '../../../process-timers.ts';
+import { redisScript } from '../../../redis/redis-script.ts';
+import type { Delivery } from '../../broker.ts';
+import type { BrokerKeys } from '../../broker-keys.ts';
+import { tagHead } from '../../delivery-tag.ts';
+import { takeFromRedisLua } from '../../lua-scripts.ts';
+import { answered } from '../answered.ts';
+import type { QueueLists } from '../queue-lists.ts';
+
+const take = redisScript(takeFromRedisLua);
+
+export interface RedisClaimsOptions {
+  readonly client: Redis;
+  readonly keys: BrokerKeys;
+  readonly lists: QueueLists;
+  /** Wire names. */
+  readonly queues: readonly string[];
+  readonly podUid: string;
+  /** `<podUID>.<n>`. */
+  readonly incarnation: string;
+}
+
+/** One claim: the most messages, the number in the first tag, and the number of tasks that the worker runs. */
+export interface Claim {
+  readonly most: number;
+  readonly first: number;
+  readonly atWork: number;
+}
+
+export interface Claimed {
+  readonly deliveries: readonly Delivery[];
+  /** Whether there were messages that this worker may not take now. */
+  readonly leavesSome: boolean;
+  /** Whether this worker must take nothing else until it has room for a suspect. */
+  readonly makesRoom: boolean;
+  /** What may still be taken now from the queues that have rules. */
+  readonly left: ReadonlyMap<string, Left>;
+}
+
+export const nothingClaimed: Claimed = { deliveries: [], leavesSome: false, makesRoom: false, left: new Map() };
+
+/** How many tasks may still be taken from a queue. If none, `againMs` says when to look again. */
+export interface Left {
+  readonly count: number;
+  readonly againMs: number;
+}
+
+/** What `take.lua` says beside the messages. */
+interface Facts {
+  readonly rests?: true;
+  readonly leavesSome?: true;
+  readonly makesRoom?: true;
+  readonly suspects?: readonly { readonly at: number; readonly death: string; readonly atOnce: number }[];
+  readonly withdrawn?: readonly number[];
+  readonly limited?: readonly (Left & { readonly queue: string })[];
+  readonly weights?: readonly { readonly queue: string; readonly weight: number }[];
+}
+
+/** Claims messages for one worker process, the most urgent first, from its queues in turn. */
+export class RedisClaims {
+  readonly #options: RedisClaimsOptions;
+  /** Wire names. */
+  queues: readonly string[];
+  /** By queue, as the latest claim found them. Those without one have the weight 1. */
+  weights: ReadonlyMap<string, number> = new Map();
+  #turn = 0;
+  /** The input `worker` of the script. */
+  readonly #worker: string;
+
+  constructor(options: RedisClaimsOptions) {
+    this.#options = options;
+    this.queues = options.queues;
+    const { keys, podUid, incarnation } = options;
+    this.#worker = JSON.stringify({
+      tagHead: tagHead(incarnation),
+      lists: keys.list(''),
+      marks: keys.marked,
+      rest: keys.rest(podUid),
+      deaths: keys.deaths,
+      rules: keys.traffic,
+      void: keys.void(incarnation),
+      bells: keys.bell(''),
+    });
+  }
+
+  /** Undefined while this pod rests. Throws `BrokerUnavailable`. */
+  async claimMessages(claim: Claim): Promise<Claimed | undefined> {
+    const { client, keys, lists, incarnation } = this.#options;
+    const queues = this.#inTurn();
+    void lists.learn(queues);
+    const request = JSON.stringify({ ...claim, queues, steps: listEndings(lists.separators(queues)) });
+    const call = take.run(client, [keys.unacked, keys.unackedIndex], [this.#worker, request]);
+    const answer = (await answered(call)) as readonly (number | string)[];
+    const facts = JSON.parse(String(answer[0])) as Facts;
+    if (facts.rests) return undefined;
+    this.weights = new Map(facts.weights?.map(({ queue, weight }) => [queue, weight]));
+    if (answer.length > 1) this.#turn = (this.#turn + 1) % queues.length;
+    const head = tagHead(incarnation);
+    const deliveries: Delivery[] = [];
+    for (let at = 1; at < answer.length; at += 2) {
+      const queue = queues[Number(answer[at]) % queues.length] ?? '';
+      deliveries.push({
+        tag: `${head}${queue}:${claim.first + deliveries.length}`,
+        queue,
+        text: String(answer[at + 1]),
+      });
+    }
+    return claimedOf(deliveries, facts);
+  }
+
+  #inTurn(): readonly string[] {
+    const { queues, weights } = this;
+    if (weights.size > 0)
+      return inWeightedOrder(
+        queues,
+        (queue) => weights.get(queue) ?? 1,
+        () => processTimers.chance(),
+      );
+    return [...queues.slice(this.#turn), ...queues.slice(0, this.#turn)];
+  }
+}
+
+function claimedOf(deliveries: Delivery[], facts: Facts): Claimed {
+  const add = (at: number, fields: Partial<Delivery>): void => {
+    const delivery = deliveries[at];
+    if (delivery !== undefined) deliveries[at] = { ...delivery, ...fields };
+  };
+  for (const at of facts.withdrawn ?? []) add(at, { isWithdrawn: true });
+  for (const { at, ...suspicion } of facts.suspects ?? []) add(at, { suspicion });
+  return {
+    deliveries,
+    leavesSome: facts.leavesSome === true,
+    makesRoom: facts.makesRoom === true,
+    left: new Map(facts.limited?.map(({ queue, count, againMs }) => [queue, { count, againMs }])),
+  };
+}

@@ -1,0 +1,179 @@
+-- Moves messages from their lists into a worker's book in one step, so that no crash can lose one. The workers of both
+-- runtimes call it: `take-messages.ts`, and `on_redis/taker.py` of the launcher.
+--
+-- KEYS: the book, a hash of `[message, "", queue]` by tag as kombu writes it; and its index, the tags by time.
+-- ARGV: two JSON objects, `worker` and `request`.
+--   worker.tagHead     a tag is this, the queue, `:` and a number
+--   worker.lists       a list's key is this, the queue and a step
+--   worker.marks, .rest, .deaths, .rules, .void   keys: see `BrokerKeys`
+--   worker.bells       optional: what the keys of bells begin with, for a worker that waits for them
+--   worker.enlisting   optional: the HSETNX that makes a book of its own known
+--   worker.takesTurns  optional: one message of each queue in turn, as kombu takes them. Otherwise all of the first
+--   worker.mostBytes   optional: no further message is taken once the answer is so long
+--   request.queues     in the order in which they are served
+--   request.steps      the endings of a queue's lists, the most urgent first
+--   request.first      the number in the first tag
+--   request.most       how many messages at most
+--   request.atWork     how many tasks the worker has already
+--
+-- Returns a JSON object, and then for each message the number of its list (step * queues + queue, all from 0) and its
+-- text. The object has only the fields that say something. `at` is the place of a message in the answer, from 0.
+--   rests       the pod rests, so nothing is taken
+--   hasMore     more messages can be taken at once
+--   leavesSome  there are suspects that this worker may not take now
+--   makesRoom   it must take nothing else until it has room for one of them
+--   suspects    [{at, death, atOnce}]
+--   withdrawn   [at] of the messages whose task was cancelled
+--   limited     [{queue, count, againMs, hasMessages}]: how many tasks may still begin, and if none, when to look again
+--   weights     [{queue, weight}]
+
+--include ../ring.lua
+--include ../../queue-rules.lua
+
+local book, index = KEYS[1], KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local most, atWork = request.most, request.atWork
+local answer, facts, taken, bytes = {''}, {}, 0, 0
+-- How many tasks the worker may have with the suspects that it gets.
+local room = math.huge
+
+local function note(name, fact)
+  facts[name] = facts[name] or {}
+  table.insert(facts[name], fact)
+end
+
+local isPlain = redis.call('EXISTS', worker.marks, worker.rest, worker.deaths, worker.rules, worker.void) == 0
+local function has(key) return not isPlain and redis.call('EXISTS', key) == 1 end
+local hasMarks, hasDeaths, hasRules = has(worker.marks), has(worker.deaths), has(worker.rules)
+if has(worker.rest) then most, facts.rests = 0, true end
+-- The worker has given this request up, and nobody would hear the answer (`list-tags.lua`).
+if not isPlain and request.first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
+
+-- The lists that have messages, by step. A key of another type counts as empty.
+local queues, listsByStep, isAnyFilled = {}, {}, false
+for q, name in ipairs(request.queues) do
+  local queue, keys = {name = name, waiting = 0, tags = {}}, {}
+  for s, step in ipairs(request.steps) do keys[s] = worker.lists .. name .. step end
+  local s, unseen = 0, redis.call('EXISTS', unpack(keys))
+  while unseen > 0 and s < #keys do
+    s = s + 1
+    local length = redis.pcall('LLEN', keys[s])
+    if length ~= 0 then unseen = unseen - 1 end
+    if length ~= 0 and type(length) == 'number' then
+      listsByStep[s] = listsByStep[s] or {}
+      table.insert(listsByStep[s], {key = keys[s], queue = queue, left = length, number = (s - 1) * #request.queues + q - 1})
+      queue.waiting, isAnyFilled = queue.waiting + length, true
+    end
+  end
+  queues[q] = queue
+end
+local time = (isAnyFilled or hasRules) and redis.call('TIME')
+-- If the book has another type, the script fails here, before it has taken anything.
+if isAnyFilled then redis.call('HLEN', book) end
+
+-- How many more messages may come from this list.
+local function wanted(list)
+  local queue = list.queue
+  queue.starts = queue.starts or (hasRules and startsOf(worker.rules, queue.name, time) or math.huge)
+  if worker.mostBytes and bytes >= worker.mostBytes then return 0 end
+  return math.min(list.left, most - taken, room - atWork - taken, queue.starts - #queue.tags)
+end
+
+local entries, scores = {}, {}
+local function enterInBook()
+  if #entries == 0 then return end
+  redis.call('HSET', book, unpack(entries))
+  redis.call('ZADD', index, unpack(scores))
+  entries, scores = {}, {}
+end
+
+local byte, format = string.byte, string.format
+local function isObject(text)
+  if byte(text, 1) == 123 and byte(text, -1) == 125 then return true end
+  return string.find(text, '^%s*{') and string.find(text, '}%s*$', -100)
+end
+
+local function isWithdrawn(text)
+  local at = string.find(text, '"id":', 1, true)
+  local id = at and string.match(text, '^"id":%s*"([^"]*)"', at)
+  return id and redis.call('ZSCORE', worker.marks, id)
+end
+
+local function take(list, text)
+  local queue, at = list.queue, #entries
+  local tag = worker.tagHead .. queue.name .. format(':%d', request.first + taken)
+  queue.entryEnd = queue.entryEnd or ', "", ' .. cjson.encode(queue.name) .. ']'
+  -- Whoever reads the book finds JSON there, also for a text that is no message.
+  entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson.encode(text)) .. queue.entryEnd
+  -- Whole seconds: Redis would parse every fraction in a small sorted set for each member that it adds.
+  scores[at + 1], scores[at + 2] = time[1], tag
+  queue.tags[#queue.tags + 1] = tag
+  if hasMarks and isWithdrawn(text) then note('withdrawn', taken) end
+  answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
+  taken, bytes = taken + 1, bytes + #text
+  -- Lua can pass only some thousands of arguments at once.
+  if at >= 998 then enterInBook() end
+end
+
+--include suspects.lua
+
+-- Takes up to `share` messages from a list, and returns how many.
+local function takeFrom(list, share)
+  local before = taken
+  while not list.isClosed do
+    local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
+    if count <= 0 then break end
+    -- There may be fewer: with the separator `:`, the queues `a` and `a:3` share a list.
+    local texts = redis.call('RPOP', list.key, count) or {}
+    list.left = #texts < count and 0 or list.left - count
+    for at = 1, #texts do
+      if not hasDeaths or mayRun(list, texts[at]) then take(list, texts[at]) end
+    end
+  end
+  return taken - before
+end
+
+local function eachList(visit)
+  for s = 1, #request.steps do
+    for _, list in ipairs(listsByStep[s] or {}) do visit(list) end
+  end
+end
+
+if isAnyFilled then
+  if hasDeaths then eachList(function(list) if most > 0 then takeSuspectsFirst(list, takeFrom) end end) end
+  for s = 1, #request.steps do
+    local lists = listsByStep[s]
+    local share = lists and worker.takesTurns and #lists > 1 and 1 or math.huge
+    while lists and taken < most do
+      local count = 0
+      for _, list in ipairs(lists) do count = count + takeFrom(list, share) end
+      if count == 0 or share > 1 then break end
+    end
+  end
+  if hasDeaths then eachList(putBackSkipped) end
+  enterInBook()
+end
+-- The operator removes the empty book of a worker that it has not heard from.
+if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end
+
+for _, queue in ipairs(queues) do
+  local hasMessages, isOpen = queue.waiting > #queue.tags, true
+  if #queue.tags > 0 then countTaken(worker.rules, queue.name, #queue.tags) end
+  local rule = hasRules and redis.call('HGET', worker.rules, queue.name)
+  if rule then
+    noteStarts(worker.rules, queue.name, time, book, queue.tags)
+    local count, againMs = startsOf(worker.rules, queue.name, time)
+    local weight = tonumber(string.match(rule, '^%d+ %d+ %d+ (%d+)'))
+    if count < math.huge then note('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
+    if weight then note('weights', {queue = queue.name, weight = weight}) end
+    isOpen = count > 0
+  end
+  if hasMessages and isOpen and taken > 0 then facts.hasMore = true end
+  -- The bell has woken this worker. It rings again for the next one if something is left.
+  if worker.bells then
+    redis.call('DEL', worker.bells .. queue.name)
+    if hasMessages and isOpen then ring(worker.bells .. queue.name) end
+  end
+end
+answer[1] = cjson.encode(facts)
+return answer

@@ -1,0 +1,139 @@
+"""Moves messages between the lists of Redis and this worker's books, with the scripts that TypeScript workers call too.
+
+`io/brokers/redis/held-messages/take.lua` explains the inputs and the answer.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import threading
+from typing import Any, Callable, Iterable, NamedTuple, Sequence
+
+from .. import shared_with_operator as shared
+from ..books_of_held_messages import Books
+from ..dead_letters import message_in
+
+# No further message is added to an answer of this length. Redis serves nobody else while it copies them.
+MOST_BYTES = 1 << 20
+TAG = re.compile(r'[^:]*:[^:]*:(?P<queue>.+):(?P<number>\d+)', re.DOTALL)
+
+
+class Request(NamedTuple):
+    queues: Sequence[str]
+    steps: Sequence[str]
+    first: int
+    most: int
+    atWork: int
+
+
+class Taken(NamedTuple):
+    tag: str
+    queue: str
+    # The ending of the list that it came from.
+    step: str
+    text: bytes
+
+
+class HeldMessages:
+    """The thread of Celery's consumer asks and reads. Any thread may give up and compare."""
+
+    def __init__(self, books: Books) -> None:
+        # The request whose answer has not been read.
+        self.request: Request | None = None
+        self._books = books
+        self._head = shared.TAG_START + books.incarnation + ':'
+        self._void_key = books.prefix + shared.VOID_KEY + books.incarnation
+        self._worker = {turns: self._worker_input(turns) for turns in (False, True)}
+        self._list_tags = books.client.register_script(shared.LIST_TAGS_LUA)
+        self._hand_back = books.client.register_script(shared.HAND_BACK_LUA)
+        # Of the tags below this number, `Books.held` has those that the worker holds. Others are on their way.
+        self._known_below = 0
+        self._void_below = 0
+        # The record is compared when one of these two numbers has grown.
+        self._doubts = 0
+        self._compared = (self._doubts, books.connections)
+        self._comparing = threading.Lock()
+
+    def ask(self, queues: Sequence[str], steps: Sequence[str], most: int, at_work: int, takes_turns: bool) -> list[Any]:
+        """Returns what follows the script in the command."""
+        self.abandon_request()
+        self.request = Request(queues, steps, self._known_below, most, at_work)
+        books = self._books
+        return [2, books.messages_key, books.index_key, self._worker[takes_turns], json.dumps(self.request._asdict())]
+
+    def read(self, request: Request, answer: list[Any]) -> tuple[list[Taken], dict[str, Any]]:
+        """Returns the messages, which this worker holds from now on, and the facts of the answer."""
+        messages = []
+        for number, (place, text) in enumerate(zip(answer[1::2], answer[2::2]), request.first):
+            step, queue = divmod(place, len(request.queues))
+            name = request.queues[queue]
+            messages.append(Taken(f'{self._head}{name}:{number}', name, request.steps[step], text))
+        self._books.held.update(each.tag for each in messages)
+        self._known_below, self.request = request.first + request.most, None
+        return messages, json.loads(answer[0])
+
+    def abandon_request(self) -> None:
+        """Redis may have moved messages into the books for it, or may still do so."""
+        if self.request:
+            self._known_below = self._void_below = self.request.first + self.request.most
+            self.give_up([])
+            self.request = None
+
+    def give_up(self, tags: Iterable[str]) -> None:
+        """If the books still have these messages, the next comparison returns them to their queues."""
+        self._books.held.difference_update(tags)
+        self._doubts += 1
+
+    def is_unsure(self) -> bool:
+        return self._compared != (self._doubts, self._books.connections)
+
+    def compare_record(self, list_of: Callable[[str, bytes], str]) -> None:
+        """Returns what the books have and the worker has not to the front of its list, which `list_of` names.
+
+        An answer may have been lost, or a message could not go back. And after a fail-over the new master may not know
+        that a task has ended. It may lack the result as well, so that task runs again.
+        """
+        if not self.is_unsure():
+            return
+        with self._comparing:
+            books, state = self._books, (self._doubts, self._books.connections)
+            for tag, queue in reversed(self._unknown()):
+                entry = books.entry_of(tag)
+                if entry:
+                    text = _text_in(entry)
+                    move = [tag, books.prefix + list_of(queue, text), books.prefix + shared.BELL_KEY + queue, text]
+                    self._hand_back(keys=[books.messages_key, books.index_key], args=move)
+            self._compared = state
+
+    def _unknown(self) -> list[tuple[str, str]]:
+        """The tags with their queues, in the order in which they were taken."""
+        books, known_below = self._books, self._known_below
+        request = {'podHead': self._head, 'void': self._void_key, 'voidBelow': self._void_below}
+        tags = [tag.decode() for tag in self._list_tags(keys=[books.messages_key], args=[json.dumps(request)])]
+        found = [TAG.fullmatch(tag) for tag in tags if tag not in books.held and tag not in books.to_remove]
+        numbered = sorted((int(each['number']), each[0], each['queue']) for each in found if each)
+        return [(tag, queue) for number, tag, queue in numbered if number < known_below]
+
+    def _worker_input(self, takes_turns: bool) -> str:
+        books, prefix = self._books, self._books.prefix
+        worker = {
+            'tagHead': self._head,
+            'lists': prefix,
+            'marks': prefix + shared.WITHDRAWN_KEY,
+            'rest': books.rest_key,
+            'deaths': prefix + shared.DEATHS_KEY,
+            'rules': prefix + shared.QUEUE_RULES_KEY,
+            'void': self._void_key,
+            'enlisting': books.enlisting,
+            'takesTurns': takes_turns,
+            'mostBytes': MOST_BYTES,
+        }
+        return json.dumps(worker, separators=(',', ':'))
+
+
+def _text_in(entry: bytes) -> bytes:
+    """The bytes that were in the list. The books have them as a JSON string if they are no object."""
+    whole = entry.decode(errors='surrogateescape')
+    text = json.loads(message_in(whole)) if whole.startswith('["') else whole[1 : whole.rindex(', "", "')]
+    return str(text).encode(errors='surrogateescape')
