@@ -1005,6 +1005,9 @@ spec:
                   type: integer
                   minimum: 1
                   maximum: 2147483647
+                  x-kubernetes-validations:
+                    - rule: self != 0
+                      message: pools never run as root (0). For files that only root may use, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which serves Celery pools, or mount a volume at a folder that is written to and holds no code
                   format: int64
                   nullable: true
                 env:
@@ -1618,6 +1621,191 @@ spec:
                     - rule: self.all(each, self.exists_one(other, other.mountPath == each.mountPath))
                       message: two volumes have the same mountPath; give each a folder of its own
                   nullable: true
+                ports:
+                  description: Named ports of the workers, such as that of the app's own metrics. The pod of celery.beat has none.
+                  maxItems: 16
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      name:
+                        type: string
+                        minLength: 1
+                        maxLength: 15
+                        x-kubernetes-validations:
+                          - rule: self.matches('^[a-z0-9]+(-[a-z0-9]+)*$') && self.matches('[a-z]')
+                            message: 'is no name of a port: small letters, digits and single - between them, with at least one letter'
+                        description: The name by which a PodMonitor, a Service or livenessProbe finds the port, such as metrics.
+                      containerPort:
+                        type: integer
+                        minimum: 1
+                        maximum: 65535
+                        description: The port on which the app listens.
+                        format: int64
+                      protocol:
+                        default: TCP
+                        description: Its protocol.
+                        type: string
+                        enum:
+                          - TCP
+                          - UDP
+                          - SCTP
+                    required:
+                      - name
+                      - containerPort
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - name
+                  x-kubernetes-validations:
+                    - rule: self.all(a, self.exists_one(b, a.containerPort == b.containerPort && a.protocol == b.protocol))
+                      message: 'two ports have the same containerPort and protocol: take one away'
+                  nullable: true
+                livenessProbe:
+                  description: The app's own check of a worker. If it fails, the worker finishes its tasks and starts again. It must also pass while the worker takes no tasks. With runtime Celery it begins when the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.
+                  type: object
+                  properties:
+                    exec:
+                      description: A command that must succeed. It runs in the worker's container, without the image's ENTRYPOINT.
+                      type: object
+                      properties:
+                        command:
+                          minItems: 1
+                          maxItems: 64
+                          type: array
+                          items:
+                            type: string
+                            maxLength: 32768
+                          description: The program and its arguments.
+                      required:
+                        - command
+                      nullable: true
+                    httpGet:
+                      description: A request that must succeed.
+                      type: object
+                      properties:
+                        path:
+                          description: The path of the request.
+                          type: string
+                          maxLength: 1024
+                          nullable: true
+                        port:
+                          anyOf:
+                            - type: integer
+                            - type: string
+                          x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - rule: type(self) == string || (self >= 1 && self <= 65535)
+                              message: 'is no port: write 1 to 65535'
+                          description: The number of the port, or its name in spec.ports.
+                        scheme:
+                          description: The default is HTTP.
+                          type: string
+                          enum:
+                            - HTTP
+                            - HTTPS
+                        httpHeaders:
+                          description: Headers of the request.
+                          maxItems: 16
+                          type: array
+                          items:
+                            type: object
+                            properties:
+                              name:
+                                type: string
+                                minLength: 1
+                                maxLength: 255
+                                description: The name of the header.
+                              value:
+                                type: string
+                                maxLength: 4096
+                                description: Its value.
+                            required:
+                              - name
+                              - value
+                          nullable: true
+                      required:
+                        - port
+                      nullable: true
+                    tcpSocket:
+                      description: A port that must be open.
+                      type: object
+                      properties:
+                        port:
+                          anyOf:
+                            - type: integer
+                            - type: string
+                          x-kubernetes-int-or-string: true
+                          x-kubernetes-validations:
+                            - rule: type(self) == string || (self >= 1 && self <= 65535)
+                              message: 'is no port: write 1 to 65535'
+                          description: The number of the port, or its name in spec.ports.
+                      required:
+                        - port
+                      nullable: true
+                    grpc:
+                      description: A health check of gRPC that must succeed.
+                      type: object
+                      properties:
+                        port:
+                          type: integer
+                          minimum: 1
+                          maximum: 65535
+                          description: The number of the port.
+                          format: int64
+                        service:
+                          description: The service to ask about.
+                          type: string
+                          maxLength: 255
+                          nullable: true
+                      required:
+                        - port
+                      nullable: true
+                    initialDelaySeconds:
+                      description: The time from the start of the container to the first try.
+                      type: integer
+                      minimum: 0
+                      maximum: 604800
+                      format: int64
+                      nullable: true
+                    periodSeconds:
+                      description: The time between two tries. The default is 10.
+                      type: integer
+                      minimum: 1
+                      maximum: 604800
+                      format: int64
+                      nullable: true
+                    timeoutSeconds:
+                      description: How long a try may take. The default is 1.
+                      type: integer
+                      minimum: 1
+                      maximum: 604800
+                      format: int64
+                      nullable: true
+                    failureThreshold:
+                      description: After how many failed tries in a row the worker is stopped. The default is 3.
+                      type: integer
+                      minimum: 1
+                      maximum: 2147483647
+                      format: int64
+                      nullable: true
+                    successThreshold:
+                      description: Kubernetes allows only 1.
+                      type: integer
+                      minimum: 1
+                      maximum: 1
+                      format: int64
+                      nullable: true
+                    terminationGracePeriodSeconds:
+                      description: How long the worker then has to finish its tasks before it is killed. By default it has drainTimeout.
+                      type: integer
+                      minimum: 1
+                      maximum: 604800
+                      format: int64
+                      nullable: true
+                  x-kubernetes-validations:
+                    - rule: '(has(self.exec) ? 1 : 0) + (has(self.httpGet) ? 1 : 0) + (has(self.tcpSocket) ? 1 : 0) + (has(self.grpc) ? 1 : 0) == 1'
+                      message: give exactly one of exec, httpGet, tcpSocket and grpc
+                  nullable: true
                 sidecars:
                   description: Containers beside the worker, such as a proxy for a database. They start before initContainers, and stop after the worker has finished its tasks.
                   maxItems: 8
@@ -1841,6 +2029,9 @@ spec:
                         type: integer
                         minimum: 1
                         maximum: 2147483647
+                        x-kubernetes-validations:
+                          - rule: self != 0
+                            message: pools never run as root (0). For files that only root may use, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which serves Celery pools, or mount a volume at a folder that is written to and holds no code
                         format: int64
                         nullable: true
                       volumeMounts:
@@ -2165,6 +2356,9 @@ spec:
                         type: integer
                         minimum: 1
                         maximum: 2147483647
+                        x-kubernetes-validations:
+                          - rule: self != 0
+                            message: pools never run as root (0). For files that only root may use, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which serves Celery pools, or mount a volume at a folder that is written to and holds no code
                         format: int64
                         nullable: true
                       volumeMounts:
@@ -2439,6 +2633,12 @@ spec:
                   message: 'leave CELERY_BROKER_URL, CELERY_BROKER_READ_URL, CELERY_BROKER_WRITE_URL, CELERY_RESULT_BACKEND out of env: the operator sets them from the connection of the queues'
                 - rule: self.runtime != 'Celery' || !has(self.env) || self.env.all(each, each.name != 'REMAP_SIGTERM')
                   message: 'leave REMAP_SIGTERM out of env: tasks would be lost whenever a pod stops'
+                - rule: self.runtime == 'Celery' || !has(self.ports) || self.ports.all(each, each.name != 'health' && (each.containerPort != 8080 || each.protocol != 'TCP'))
+                  message: 'a TypeScript worker has the port 8080 with the name health itself: choose another number and another name in ports'
+                - rule: '!(has(self.livenessProbe) && has(self.livenessProbe.httpGet) && type(self.livenessProbe.httpGet.port) == string) || (self.runtime != ''Celery'' && self.livenessProbe.httpGet.port == ''health'') || (has(self.ports) && self.ports.exists(each, each.name == self.livenessProbe.httpGet.port))'
+                  message: 'livenessProbe.httpGet.port is no name in ports: add the port there, or write its number without quotes'
+                - rule: '!(has(self.livenessProbe) && has(self.livenessProbe.tcpSocket) && type(self.livenessProbe.tcpSocket.port) == string) || (self.runtime != ''Celery'' && self.livenessProbe.tcpSocket.port == ''health'') || (has(self.ports) && self.ports.exists(each, each.name == self.livenessProbe.tcpSocket.port))'
+                  message: 'livenessProbe.tcpSocket.port is no name in ports: add the port there, or write its number without quotes'
               description: The workers, their queues and their kind of node.
             status:
               type: object

@@ -249,7 +249,7 @@ const init: Subcommand = {
     ['--connection <name>', 'the connection Secret; default: arpeggio'],
     ['--env <name=value...>', 'a variable; may be repeated'],
     ['--env-from <source...>', 'the variables of secret/NAME or configmap/NAME; may be repeated'],
-    ['--mount <source:folder...>', 'the files of secret/NAME, configmap/NAME or pvc/NAME; may be repeated'],
+    ['--mount <source:folder...>', 'secret/NAME, configmap/NAME, pvc/NAME or emptydir; may be repeated'],
     ['--image-pull-secret <name...>', 'a Secret with credentials for the registry; may be repeated'],
     ['--serviceaccount <name>', 'the ServiceAccount of the pods'],
     ['--run-as-user <number>', 'the user of the pods, never root; default: 1000'],

@@ -72,9 +72,18 @@ const environmentVariableSchema = z
     ],
   });
 
+const noRoot =
+  'pools never run as root (0). For files that only root may use, end the Dockerfile with "RUN chgrp -R 0 FOLDER && chmod -R g=u FOLDER", which serves Celery pools, or mount a volume at a folder that is written to and holds no code';
+
 /** The fields that the worker has in common with the other containers. */
 export const containerSettings = {
   resources: resourcesSchema,
+  runAsUser: z
+    .number()
+    .int()
+    .min(1, noRoot)
+    .max(2_147_483_647)
+    .meta({ 'x-kubernetes-validations': [{ rule: 'self != 0', message: noRoot }] }),
   env: z
     .array(environmentVariableSchema)
     .max(200)
@@ -130,7 +139,7 @@ const sideContainerSchema = z.strictObject({
   env: containerSettings.env.exactOptional().describe('Environment variables of this container.'),
   envFrom: environmentSourcesSchema.exactOptional().describe('ConfigMaps and Secrets whose keys become its variables.'),
   resources: resourcesSchema.exactOptional().describe('CPU and memory of this container.'),
-  runAsUser: z.number().int().min(1).max(2_147_483_647).exactOptional().describe('Its user ID, never 0 (root).'),
+  runAsUser: containerSettings.runAsUser.exactOptional().describe('Its user ID, never 0 (root).'),
   volumeMounts: z.array(mountSchema).max(32).exactOptional().describe('The volumes that it shares with the worker.'),
   startupProbe: startupProbeSchema
     .exactOptional()

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { quantity, objectName } from './leaf.ts';
 import { containerSettings, sideContainersSchema } from './pod-containers.ts';
 import { labelKey, labelValue, placementSettings } from './pod-placement.ts';
+import { livenessProbeSchema, portsSchema } from './pod-ports-and-probe.ts';
 import { environmentSourcesSchema, volumesSchema } from './pod-volumes.ts';
 
 /**
@@ -130,11 +131,7 @@ export const podSettings = {
     ),
   priorityClassName: objectName().exactOptional().describe('PriorityClass of the worker pods.'),
   runtimeClassName: objectName().exactOptional().describe('RuntimeClass of the worker pods, such as nvidia or gvisor.'),
-  runAsUser: z
-    .number()
-    .int()
-    .min(1)
-    .max(2_147_483_647)
+  runAsUser: containerSettings.runAsUser
     .exactOptional()
     .describe(
       'The user ID of the worker, never 0 (root). Set it for an image whose files only its own user may read. The default is 65532 with runtime TypeScript and 1000 with Celery. On OpenShift, the namespace assigns the default.',
@@ -148,6 +145,14 @@ export const podSettings = {
   volumes: volumesSchema
     .exactOptional()
     .describe('The volumes of each worker pod and their mount paths, for models, data or configuration files.'),
+  ports: portsSchema
+    .exactOptional()
+    .describe("Named ports of the workers, such as that of the app's own metrics. The pod of celery.beat has none."),
+  livenessProbe: livenessProbeSchema
+    .exactOptional()
+    .describe(
+      "The app's own check of a worker. If it fails, the worker finishes its tasks and starts again. It must also pass while the worker takes no tasks. With runtime Celery it begins when the worker is online, and the pod of celery.beat has none. With TypeScript it replaces the operator's probe.",
+    ),
   sidecars: sideContainersSchema
     .exactOptional()
     .describe(

@@ -8,6 +8,7 @@ import { conditionsSchema, observedGeneration } from './condition.ts';
 import { deviceTimeSchema } from './device-time.ts';
 import { count, duration, objectName } from './leaf.ts';
 import type { ObjectMetadata } from './object-metadata.ts';
+import { portRules } from './pod-ports-and-probe.ts';
 import { podSettings } from './pod-settings.ts';
 import { earlierDecisionSchema, scalingDecisionSchema } from './scaling-decision.ts';
 import { aheadStatusSchema, podStartSchema, startAheadSchema } from './start-ahead.ts';
@@ -169,6 +170,7 @@ export const workerPoolSpecSchema = z
         message: 'give either autoscaling or replicas: with autoscaling, change minReplicas and maxReplicas instead',
       },
       ...celeryRules,
+      ...portRules,
     ],
   })
   .describe('The workers, their queues and their kind of node.');

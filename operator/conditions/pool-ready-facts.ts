@@ -13,6 +13,8 @@ export interface PoolReadyFacts {
   readonly namespace: string;
   readonly image: string;
   readonly runtime?: WorkerPoolSpec['runtime'];
+  /** Whether the pool has `spec.livenessProbe`. Default: no. */
+  readonly hasOwnProbe?: boolean;
   /** The first problem found with the queues, the connection or the Deployment. */
   readonly problem?: PoolProblem;
   /** Why the API server refuses the Deployment's pods. */

@@ -2,7 +2,9 @@ import { cutText } from '#core/base/cut-text.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
 import { lastWords } from '#core/why/last-words.ts';
 import type { Verdict } from './condition-list.ts';
+import type { PodFacts } from './pool-pods.ts';
 import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
+import { wayOutOfRefusedFile } from './refused-file.ts';
 import { imageIsUnfit } from './unfit-image.ts';
 
 type Check = (facts: PoolReadyFacts) => PoolProblem | undefined;
@@ -90,7 +92,8 @@ function containerCannotBeMade({ pods }: PoolReadyFacts): PoolProblem | undefine
   return { reason: 'ContainerConfigError', message: `the container of pod ${pod.name} cannot be made: ${said}` };
 }
 
-function containerCrashes({ pods, namespace }: PoolReadyFacts): PoolProblem | undefined {
+function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
+  const { pods, namespace } = facts;
   const pod = pods.find(({ waitingReason, restarts, isReady }) => {
     return waitingReason === 'CrashLoopBackOff' || (restarts > 1 && !isReady);
   });
@@ -104,8 +107,18 @@ function containerCrashes({ pods, namespace }: PoolReadyFacts): PoolProblem | un
   const ended = lastEnd === undefined ? 'ends again and again' : `ended with exit code ${String(lastEnd.exitCode)}`;
   const last =
     lastEnd === undefined || lastEnd.message === '' ? '' : `, saying: ${cutText(lastWords(lastEnd.message), 300)}`;
-  const message = `the worker in pod ${name} ${ended}${last} (${times}); see kubectl logs -n ${namespace} ${name} --previous`;
+  const message = `the worker in pod ${name} ${ended}${last} (${times})${likelyCause(pod, facts)}; see kubectl logs -n ${namespace} ${name} --previous`;
   return { reason: 'ContainerCrashing', message };
+}
+
+/** A worker that was asked to stop ends with one of these, or is killed. */
+const codesAfterStop: ReadonlySet<number | undefined> = new Set([0, 137, 143]);
+
+function likelyCause({ lastEnd }: PodFacts, { runtime, hasOwnProbe }: PoolReadyFacts): string {
+  if (hasOwnProbe === true && codesAfterStop.has(lastEnd?.exitCode))
+    return ". If the pod's events say that spec.livenessProbe failed, correct the probe or give it more time";
+  const wayOut = wayOutOfRefusedFile(lastWords(lastEnd?.message ?? ''), runtime);
+  return wayOut === undefined ? '' : `. ${wayOut}`;
 }
 
 function verdict(status: Verdict['status'], reason: WorkerPoolReadyReason, message: string): Verdict {

@@ -38,7 +38,7 @@ function refusalOf(lastEnd: PodFacts['lastEnd']): PoolProblem | undefined {
   const end = lastEnd.message.indexOf(': ');
   const reason = lastEnd.message.slice(0, end);
   if (!launcherReasons.has(reason)) return undefined;
-  return { reason: reason as WorkerPoolReadyReason, message: cutText(lastEnd.message.slice(end + 2), 600) };
+  return { reason: reason as WorkerPoolReadyReason, message: cutText(lastEnd.message.slice(end + 2), 800) };
 }
 
 /** What container runtimes say when the image lacks the program: runc, then crun. */

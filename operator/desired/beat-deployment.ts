@@ -44,7 +44,8 @@ export function buildBeatDeployment(pool: WorkerPool, inputs: DeploymentInputs):
 /** Whatever leads to nodes with devices is left out: beat would keep such a node from going. */
 function specOf(spec: WorkerPoolSpec): WorkerPoolSpec {
   const { accelerator, resourceClaims, nodeSelector, tolerations, affinity, runtimeClassName, ...others } = spec;
-  const { topologySpreadConstraints: _spread, ...common } = others;
+  // The probe and the ports are those of a worker: the probe would end the beat again and again.
+  const { topologySpreadConstraints: _spread, livenessProbe: _probe, ports: _ports, ...common } = others;
   const { scheduler: _scheduler, ...own } = spec.celery?.beat ?? {};
   const limits = spec.resources?.limits ?? {};
   const hasDevices = (accelerator ?? resourceClaims ?? Object.keys(limits).find(isExtended)) !== undefined;

@@ -126,6 +126,10 @@ function buildPodSpec(pool: WorkerPool, inputs: DeploymentInputs, runtime: PodRu
           envFrom: spec.envFrom,
         }),
         ...runtime.container,
+        ...defined({
+          ports: spec.ports && [...(runtime.container.ports ?? []), ...spec.ports],
+          livenessProbe: spec.livenessProbe,
+        }),
         volumeMounts,
       },
     ],

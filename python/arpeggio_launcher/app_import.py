@@ -8,6 +8,7 @@ from typing import Any, Callable
 
 from celery import Celery
 
+from .file_rights import advice_on_rights
 from .pod_status import refuse
 
 VARIABLE_HINT = 'if the ENTRYPOINT of the image sets a variable that is missing, add Entrypoint to spec.celery.keep'
@@ -29,4 +30,7 @@ def explain(name: str, error: BaseException) -> str:
     hint = f'; write spec.celery.app as after celery -A in the folder {os.getcwd()}' if is_misnamed else ''
     if isinstance(error, KeyError) or type(error).__name__ == 'ImproperlyConfigured':
         hint = f'; {VARIABLE_HINT}'
+    rights = advice_on_rights(error)
+    if rights:
+        hint = f'; {rights}'
     return f'the Celery app {name} cannot be imported: {type(error).__name__}: {error}{hint}'

@@ -26,7 +26,8 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
 
   test('a Celery pool gives each process one GPU, replaces it after a task, and takes tasks in advance', async () => {
     const spec = { concurrency: 2, prefetch: 3, accelerator: { count: 2, perTask: 1 } };
-    await lab.apply(queueOf('devices'), celeryPoolOf('devices', { maxTasksPerChild: 1 }, spec));
+    const livenessProbe = { exec: { command: ['touch', '/tmp/probed'] }, timeoutSeconds: 60 };
+    await lab.apply(queueOf('devices'), celeryPoolOf('devices', { maxTasksPerChild: 1 }, { ...spec, livenessProbe }));
     const chain = [{ map: { task: 'look', range: 4 } }, { task: 'prefetched' }];
     const status = await lab.run('devices', { chain, defaultQueue: 'devices' });
     expect(status).toMatchObject({ state: 'Succeeded', result: { prefetch: 6 } });
@@ -46,6 +47,12 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
     } finally {
       await visitor.leave();
     }
+  });
+
+  test("the kubelet has run that pool's own liveness probe", async ({ expect }) => {
+    await expect
+      .poll(() => lab.kubectl('exec', 'deployment/devices', '--', 'ls', '/tmp'), patiently)
+      .toContain('probed');
   });
 
   test('a Celery pool keeps the pause and the limits of its queue, and replaces a process that is too large', async ({

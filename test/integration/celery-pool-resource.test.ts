@@ -47,6 +47,8 @@ const whole = `
       - secretRef: { name: shop }
       - { prefix: SHOP_, configMapRef: { name: shop, optional: true } }
     sharedMemory: 2Gi
+    ports: [{ name: metrics, containerPort: 9091 }, { name: statsd, containerPort: 9091, protocol: UDP }]
+    livenessProbe: { exec: { command: [python, check_heartbeat.py] }, periodSeconds: 30, successThreshold: 1 }
     volumes:
       - { name: models, mountPath: /models, readOnly: true, persistentVolumeClaim: { claimName: models } }
       - { name: settings, mountPath: /etc/shop, configMap: { name: shop, items: [{ key: a, path: b }] } }
@@ -69,8 +71,8 @@ test.each([
   const namespace = `restricted-${runtime.toLowerCase()}`;
   const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };
   await kubectl(['create', '-f', '-'], { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } });
-  const { volumes, envFrom, sharedMemory } = load(whole) as WorkerPoolSpec;
-  const written = poolOf('strict', { ...own, volumes, envFrom, sharedMemory, replicas: 1 });
+  const { volumes, envFrom, sharedMemory, ports, livenessProbe } = load(whole) as WorkerPoolSpec;
+  const written = poolOf('strict', { ...own, volumes, envFrom, sharedMemory, ports, livenessProbe, replicas: 1 });
   await kubectl(['create', '-n', namespace, '-f', '-'], written);
   const pool = JSON.parse(await kubectl(['get', '-n', namespace, 'wp', 'strict', '-o', 'json'])) as WorkerPool;
   const inputs = { replicas: 1, queueNames: ['cpu'], connection: 'arpeggio', defaultImage: '' };
@@ -83,6 +85,7 @@ test.each([
 
 describe('refused, with the way out', () => {
   const volume = { name: 'a', mountPath: '/a', emptyDir: {} };
+  const port = { name: 'a', containerPort: 1 };
   test.each([
     { why: 'no app', spec: { runtime: 'Celery', image: 'a' }, says: 'needs celery.app' },
     { why: 'no image', spec: { ...celery, image: undefined }, says: 'runtime: Celery needs image' },
@@ -120,6 +123,19 @@ describe('refused, with the way out', () => {
     { why: 'a path upwards', spec: { volumes: [{ ...volume, mountPath: '/a/../b' }] }, says: 'write its whole path' },
     { why: "the operator's folder", spec: { volumes: [{ ...volume, mountPath: '/etc/arpeggio' }] }, says: 'choose' },
     { why: "the operator's name", spec: { volumes: [{ ...volume, name: 'tmp' }] }, says: 'choose another' },
+    { why: 'root', spec: { runAsUser: 0 }, says: 'end the Dockerfile with "RUN chgrp -R 0 FOLDER' },
+    { why: "the worker's port", spec: { ports: [{ ...port, containerPort: 8080 }] }, says: 'has the port 8080' },
+    { why: "the name of the worker's port", spec: { ports: [{ ...port, name: 'health' }] }, says: 'the name health' },
+    { why: 'one port twice', spec: { ports: [port, { ...port, name: 'b' }] }, says: 'the same containerPort' },
+    { why: 'a number as name', spec: { ports: [{ ...port, name: '80' }] }, says: 'is no name of a port' },
+    { why: 'a port of the node', spec: { ports: [{ ...port, hostPort: 1 }] }, says: 'unknown field' },
+    { why: 'a probe of no kind', spec: { livenessProbe: { periodSeconds: 1 } }, says: 'exactly one of exec' },
+    { why: 'a probe of no port', spec: { livenessProbe: { tcpSocket: { port: 0 } } }, says: 'write 1 to 65535' },
+    {
+      why: 'a probe of a port that only TypeScript workers have',
+      spec: { ...celery, ports: [port], livenessProbe: { httpGet: { port: 'health' } } },
+      says: 'livenessProbe.httpGet.port is no name in ports',
+    },
     { why: 'variables from nowhere', spec: { envFrom: [{ prefix: 'A' }] }, says: 'configMapRef and secretRef' },
   ])('$why', async ({ spec, app, says }) => {
     const own = app === undefined ? {} : { ...celery, celery: { ...celery.celery, ...app } };

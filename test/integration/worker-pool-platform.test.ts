@@ -106,6 +106,27 @@ test.each([
   expect(await podOf(name)).toBeUndefined();
 });
 
+test('the ports and the probe of a pool come and go, beside the port and in place of the probe of its worker', async () => {
+  const ports = [{ name: 'metrics', containerPort: 9091, protocol: 'TCP' }];
+  const health = { name: 'health', containerPort: 8080, protocol: 'TCP' };
+  const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workerpools/probed`;
+  const change = (spec: object) => cluster.api.call('PATCH', path, { spec }, 'application/merge-patch+json');
+  const worker = async () => {
+    const found = await cluster.api.expect('GET', deploymentPath('probed'));
+    return (found as { spec: { template: { spec: { containers: object[] } } } }).spec.template.spec.containers[0];
+  };
+  await space.create('WorkerPool', 'probed', { queues: ['work'], replicas: 0 });
+  await until('probed', 'ScaledToZero');
+  const before = await worker();
+  await change({ ports, livenessProbe: { exec: { command: ['true'] } } });
+  const livenessProbe = { exec: { command: ['true'] }, periodSeconds: 10 };
+  await expect.poll(worker).toMatchObject({ ports: [health, ...ports], livenessProbe });
+  await change({ livenessProbe: { exec: null, httpGet: { port: 'metrics' } } });
+  await expect.poll(worker).toMatchObject({ livenessProbe: { httpGet: { port: 'metrics', path: '/' } } });
+  await change({ ports: null, livenessProbe: null });
+  await expect.poll(worker).toEqual(before);
+});
+
 test('a pod that Kueue holds back is named as such', async () => {
   await space.create('WorkerPool', 'gated', { queues: ['work'], replicas: 0 });
   await until('gated', 'ScaledToZero');

@@ -94,9 +94,13 @@ function envSourceOf(text: string): NonNullable<PodFields['envFrom']>[number] {
 }
 
 function volumeOf(text: string, at: number): NonNullable<PodFields['volumes']>[number] {
+  const [, folder] = /^emptydir:(\/.*)$/.exec(text) ?? [];
+  if (folder !== undefined) return { name: `emptydir-${at + 1}`, mountPath: folder, emptyDir: {} };
   const [, kind, name, mountPath] = /^(secret|configmap|pvc)\/([^:]+):(\/.*)$/.exec(text) ?? [];
   if (name === undefined || mountPath === undefined)
-    throw new Unusable(`--mount ${text} is not KIND/NAME:/FOLDER, with secret, configmap or pvc as KIND`);
+    throw new Unusable(
+      `--mount ${text} is not KIND/NAME:/FOLDER, with secret, configmap or pvc as KIND, or emptydir:/FOLDER`,
+    );
   const mount = { name: `${kind}-${at + 1}`, mountPath };
   if (kind === 'pvc') return { ...mount, persistentVolumeClaim: { claimName: name } };
   return kind === 'secret' ? { ...mount, secret: { secretName: name } } : { ...mount, configMap: { name } };

@@ -73,9 +73,14 @@ function judgeTerminated(
 
 /** The launcher names the fields of a pool. */
 function inOptions(reason: string | undefined, sentence: string): string {
-  const says = sentence.replace('spec.celery.app', '--app').replace('spec.celery.command', '--python');
-  if (/PermissionError/.test(says) || reason === 'CeleryMissing')
-    return `${says}. Pools never run as root: if the files are for one user only, give --run-as-user`;
+  const says = sentence
+    .replace('spec.celery.app', '--app')
+    .replace('spec.celery.command', '--python')
+    .replace('set spec.runAsUser to', 'give --run-as-user')
+    .replace('add an emptyDir to spec.volumes at ', 'give --mount emptydir:');
+  if (says.includes('pools never run as root')) return says;
+  if (reason === 'CeleryMissing')
+    return `${says}. Pools never run as root: if the packages are another user's, give --run-as-user; if they are root's, end the Dockerfile with "ENV HOME=/root" and "RUN chmod -R g=u /root"`;
   const mayLackSettings = reason === 'AppNotImportable' && !says.includes('--app');
   return mayLackSettings ? `${says}. If its settings need variables or files, give --env, --env-from or --mount` : says;
 }

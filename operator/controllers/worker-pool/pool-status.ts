@@ -61,6 +61,7 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolPass): PoolReadyFacts {
   return {
     namespace: pool.metadata.namespace,
     runtime: pool.spec.runtime,
+    hasOwnProbe: pool.spec.livenessProbe !== undefined,
     image,
     pods: seen.pods,
     replicas,

@@ -1,15 +1,15 @@
 import { defined } from '#core/base/defined.ts';
 import { kibibytesOf } from '#core/resources/child-limits.ts';
+import { healthPort } from '#core/resources/pod-ports-and-probe.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { handBackSeconds, type PodRuntime, restrictedContainer } from '../pod-runtime.ts';
 import { buildEnvironment, type EnvironmentInputs } from '../worker-environment.ts';
 
 /** The user in Arpeggio's worker image. Images made FROM it need no other. */
 const workerUser = 65_532;
-const healthPort = 8080;
 
 /** What the kubelet asks the worker. */
-export const healthRequest = { path: '/healthz', port: healthPort } as const;
+export const healthRequest = { path: '/healthz', port: healthPort.containerPort } as const;
 
 /** Pods of Arpeggio's own worker. What stands here is in pods that run: any change replaces them at the next upgrade. */
 export function typescriptRuntime(pool: WorkerPool, inputs: EnvironmentInputs): PodRuntime {
@@ -21,7 +21,7 @@ export function typescriptRuntime(pool: WorkerPool, inputs: EnvironmentInputs): 
     folders: [],
     container: {
       env: buildEnvironment(pool, inputs, limitsOf(pool)),
-      ports: [{ name: 'health', containerPort: healthPort }],
+      ports: [healthPort],
       // It allows five minutes, since one task that blocks everything else must not look like a dead worker.
       livenessProbe: {
         httpGet: healthRequest,

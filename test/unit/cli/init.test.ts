@@ -4,6 +4,7 @@ import type { AppDescription } from '#cli/kubectl/init/app-description.ts';
 import { appManifests } from '#cli/kubectl/init/app-manifests.ts';
 import { buildAskingPod } from '#cli/kubectl/init/asking-pod.ts';
 import { readInitOptions } from '#cli/kubectl/init/init-options.ts';
+import { judgeEnding } from '#cli/kubectl/init/pod-ending.ts';
 import { fieldsOf } from '#cli/manifest/manifest.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
 
@@ -50,7 +51,7 @@ describe('what init prints', () => {
       connection: 'own',
       env: ['A=1', 'CELERY_BROKER_URL=x', 'A=b=c'],
       envFrom: ['secret/shop'],
-      mount: ['configmap/files:/etc/shop'],
+      mount: ['configmap/files:/etc/shop', 'emptydir:/var/log'],
     };
     expect(printed({ resultStore: 'django-db', needsHome: true, pool: 'gevent' }, options).specs).toEqual({
       mail: { connection: 'own', routes: ['receipt'] },
@@ -63,7 +64,10 @@ describe('what init prints', () => {
         celery: { app: 'shop', pool: 'gevent', keep: ['ResultBackend', 'Entrypoint', 'Home'] },
         env: [{ name: 'A', value: 'b=c' }],
         envFrom: [{ secretRef: { name: 'shop' } }],
-        volumes: [{ name: 'configmap-1', mountPath: '/etc/shop', configMap: { name: 'files' } }],
+        volumes: [
+          { name: 'configmap-1', mountPath: '/etc/shop', configMap: { name: 'files' } },
+          { name: 'emptydir-2', mountPath: '/var/log', emptyDir: {} },
+        ],
         concurrency: 2,
         autoscaling: { maxReplicas: 4 },
       },
@@ -135,10 +139,20 @@ test.each([
   { options: { env: ['DEBUG'] }, says: '--env DEBUG has no value' },
   { options: { envFrom: ['.env'] }, says: '--env-from .env is neither secret/NAME nor configmap/NAME' },
   { options: { mount: ['secret/keys'] }, says: '--mount secret/keys is not KIND/NAME:/FOLDER' },
-  { options: { runAsUser: '0' }, says: 'spec.runAsUser is refused' },
+  { options: { runAsUser: '0' }, says: 'spec.runAsUser is refused: pools never run as root (0). For files' },
   { options: { timeout: 'soon' }, says: '--timeout soon is no duration' },
 ])('init refuses before it starts a pod: $says', ({ options, says }) => {
   expect(() => optionsOf(options)).toThrow(says);
+});
+
+test('the advice on a refused file names the options of init', () => {
+  const ways = (user: string, volume: string) =>
+    `PermissionError; pools never run as root: ${user} 7, or ${volume}/logs`;
+  const message = `AppNotImportable: ${ways('set spec.runAsUser to', 'add an emptyDir to spec.volumes at ')}`;
+  expect(judgeEnding({ terminated: { exitCode: 78, message } }, [])).toEqual({
+    is: 'Failed',
+    says: ways('give --run-as-user', 'give --mount emptydir:'),
+  });
 });
 
 test.each([true, false])('only a pod without the ENTRYPOINT learns where the broker is: %s', (usesEntrypoint) => {

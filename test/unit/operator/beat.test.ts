@@ -26,6 +26,11 @@ describe('the pod of a beat', () => {
     expect(template.metadata?.labels).not.toHaveProperty([poolLabel]);
   });
 
+  test('has neither the ports nor the probe of the workers', () => {
+    const own = { ports: [{ name: 'metrics', containerPort: 9091 }], livenessProbe: { httpGet: { port: 'metrics' } } };
+    expect(templateOf(own)).toEqual(templateOf({}));
+  });
+
   test('runs where workers without devices run, with their variables, unless it says otherwise', () => {
     const envFrom = [{ secretRef: { name: 'shop' } }];
     const own = { scheduler: 'django', nodeSelector: { size: 'small' }, resources: { requests: { cpu: '1' } } };

@@ -104,6 +104,12 @@ describe('the pods of a Celery pool', () => {
     expect(podOf({}, { pool }).terminationGracePeriodSeconds).toBe(seconds);
   });
 
+  test('have the ports and the probe of their pool', () => {
+    const ports = [{ name: 'health', containerPort: 8080, protocol: 'TCP' as const }];
+    const own = { ports, livenessProbe: { httpGet: { port: 'health' } } };
+    expect(workerOf(own)).toEqual({ ...workerOf(), ...own });
+  });
+
   test('are asked nothing once they are online', () => {
     expect(workerOf()).not.toHaveProperty('livenessProbe');
     expect(workerOf()).not.toHaveProperty('readinessProbe');

@@ -12,6 +12,24 @@ function aPod(facts: Partial<PodFacts> = {}): PodFacts {
 const fine = { namespace: 'ml', image: 'img:1', pods: [aPod()], replicas: 1, readyReplicas: 1, isUpToDate: true };
 const crashing = { isReady: false, restarts: 4, waitingReason: 'CrashLoopBackOff' };
 
+const denied = "PermissionError: [Errno 13] Permission denied: '/app/shop.log'";
+test.each([
+  [{ runtime: 'Celery' }, 1, denied, /4 restarts\)\. Pools never run as root: end the Dockerfile with "RUN chgrp/],
+  [{ runtime: 'TypeScript' }, 1, "EROFS: read-only file system, open '/app/a'", /write to \/tmp or add an emptyDir/],
+  [{ runtime: 'Celery' }, 1, 'PermissionError: [Errno 13] Permission denied', /4 restarts\); see/],
+  [{ hasOwnProbe: true }, 0, '', /spec\.livenessProbe failed/],
+  [{ hasOwnProbe: true }, 1, '', /4 restarts\); see/],
+  [{}, 0, '', /4 restarts\); see/],
+  [{}, 78, 'CertificateRefused: it is for another host', /^it is for another host; see/],
+  [{}, 78, 'QueueIsStream: delete it', /^delete it; see/],
+] as const)(
+  'a pool with %j whose worker ends with %i and "%s" names the likely cause',
+  (facts, exitCode, message, says) => {
+    const pods = [aPod({ ...crashing, lastEnd: { exitCode, reason: 'Error', message } })];
+    expect(judgePoolReady({ ...fine, ...facts, pods }).message).toMatch(says);
+  },
+);
+
 describe('a pool', () => {
   test.each([
     {

@@ -1,0 +1,49 @@
+"""Says what to do about a file that the worker may not read or write. Many images were only ever run as root."""
+
+from __future__ import annotations
+
+import errno
+import os
+import shlex
+import sys
+
+# These must neither be opened to the worker as a whole, nor be hidden by a volume.
+SYSTEM_FOLDERS = ('/', '/etc', '/home', '/opt', '/run', '/usr', '/usr/local', '/var', '/var/lib', '/var/run')
+MOST_CAUSES = 10
+
+
+def advice_on_rights(error: BaseException | None) -> str | None:
+    """None for other errors. Logging and Django wrap the refusal in errors of their own."""
+    for _ in range(MOST_CAUSES):
+        if isinstance(error, OSError) and error.errno == errno.EACCES and error.filename:
+            return _advice(os.path.abspath(str(error.filename)))
+        error = error and (error.__cause__ or error.__context__)
+    return None
+
+
+def _advice(path: str) -> str:
+    # The file may be missing, or lie behind a folder that is closed.
+    place = path
+    while not os.path.exists(place):
+        place = os.path.dirname(place)
+    refusal = f'pools never run as root, and user {os.getuid()} lacks rights for {place}'
+    if place in SYSTEM_FOLDERS:
+        return f'{refusal}: let the app use /tmp, or make {path} in the Dockerfile and end that with {_opening(path)}'
+    owner = os.stat(place).st_uid
+    ways = [] if owner in (0, os.getuid()) else [f'set spec.runAsUser to {owner}']
+    ways.append(f'end the Dockerfile with {_opening(place)}')
+    if place != path and os.access(place, os.R_OK | os.X_OK) and not _holds_code(place):
+        ways.append(f'add an emptyDir to spec.volumes at {place}')
+    return f'{refusal}: {", or ".join(ways)}'
+
+
+def _opening(path: str) -> str:
+    """The worker is in the group 0."""
+    return f'"RUN chgrp -R 0 {shlex.quote(path)} && chmod -R g=u {shlex.quote(path)}"'
+
+
+def _holds_code(folder: str) -> bool:
+    """A volume would hide it."""
+    below = os.path.join(folder, '')
+    has_path = any(os.path.join(os.path.abspath(each), '').startswith(below) for each in [os.curdir, *sys.path])
+    return has_path or any(name.endswith('.py') for name in os.listdir(folder))
