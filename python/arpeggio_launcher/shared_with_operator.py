@@ -304,7 +304,7 @@ local function noteStarts(key, queue, time, book, tags)
 end
 local book, index = KEYS[1], KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
-local most, atWork = request.most, request.atWork
+local first, most, atWork = request.first, request.most, request.atWork
 local answer, facts, taken, bytes = {''}, {}, 0, 0
 local room = math.huge
 local function note(name, fact)
@@ -315,23 +315,28 @@ local isPlain = redis.call('EXISTS', worker.marks, worker.rest, worker.deaths, w
 local function has(key) return not isPlain and redis.call('EXISTS', key) == 1 end
 local hasMarks, hasDeaths, hasRules = has(worker.marks), has(worker.deaths), has(worker.rules)
 if has(worker.rest) then most, facts.rests = 0, true end
-if not isPlain and request.first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
+if not isPlain and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
 local queues, listsByStep, isAnyFilled = {}, {}, false
+local function look(queue, s, key)
+  local length = redis.pcall('LLEN', key)
+  if length ~= 0 and type(length) == 'number' then
+    listsByStep[s] = listsByStep[s] or {}
+    table.insert(listsByStep[s], {key = key, queue = queue, left = length, number = (s - 1) * #request.queues + queue.number})
+    queue.waiting, isAnyFilled = queue.waiting + length, true
+  end
+  return length ~= 0
+end
 for q, name in ipairs(request.queues) do
-  local queue, keys = {name = name, waiting = 0, tags = {}}, {}
-  for s, step in ipairs(request.steps) do keys[s] = worker.lists .. name .. step end
-  local s, unseen = 0, redis.call('EXISTS', unpack(keys))
-  while unseen > 0 and s < #keys do
-    s = s + 1
-    local length = redis.pcall('LLEN', keys[s])
-    if length ~= 0 then unseen = unseen - 1 end
-    if length ~= 0 and type(length) == 'number' then
-      listsByStep[s] = listsByStep[s] or {}
-      table.insert(listsByStep[s], {key = keys[s], queue = queue, left = length, number = (s - 1) * #request.queues + q - 1})
-      queue.waiting, isAnyFilled = queue.waiting + length, true
+  local queue, keys = {name = name, number = q - 1, waiting = 0, tags = {}}, {}
+  queues[q] = queue
+  look(queue, 1, worker.lists .. name .. request.steps[1])
+  if #request.steps > 1 and (queue.waiting <= most or hasDeaths) then
+    for s = 2, #request.steps do keys[s - 1] = worker.lists .. name .. request.steps[s] end
+    local unseen = redis.call('EXISTS', unpack(keys))
+    for at = 1, unseen > 0 and #keys or 0 do
+      if unseen > 0 and look(queue, at + 1, keys[at]) then unseen = unseen - 1 end
     end
   end
-  queues[q] = queue
 end
 local time = (isAnyFilled or hasRules) and redis.call('TIME')
 if isAnyFilled then redis.call('HLEN', book) end
@@ -360,8 +365,8 @@ local function isWithdrawn(text)
 end
 local function take(list, text)
   local queue, at = list.queue, #entries
-  local tag = worker.tagHead .. queue.name .. format(':%d', request.first + taken)
-  queue.entryEnd = queue.entryEnd or ', "", ' .. cjson.encode(queue.name) .. ']'
+  if not queue.tagHead then queue.tagHead, queue.entryEnd = worker.tagHead .. queue.name, ', "", ' .. cjson.encode(queue.name) .. ']' end
+  local tag = queue.tagHead .. format(':%d', first + taken)
   entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson.encode(text)) .. queue.entryEnd
   scores[at + 1], scores[at + 2] = time[1], tag
   queue.tags[#queue.tags + 1] = tag

@@ -32,7 +32,7 @@
 
 local book, index = KEYS[1], KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
-local most, atWork = request.most, request.atWork
+local first, most, atWork = request.first, request.most, request.atWork
 local answer, facts, taken, bytes = {''}, {}, 0, 0
 -- How many tasks the worker may have with the suspects that it gets.
 local room = math.huge
@@ -47,25 +47,31 @@ local function has(key) return not isPlain and redis.call('EXISTS', key) == 1 en
 local hasMarks, hasDeaths, hasRules = has(worker.marks), has(worker.deaths), has(worker.rules)
 if has(worker.rest) then most, facts.rests = 0, true end
 -- The worker has given this request up, and nobody would hear the answer (`list-tags.lua`).
-if not isPlain and request.first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
+if not isPlain and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
 
 -- The lists that have messages, by step. A key of another type counts as empty.
 local queues, listsByStep, isAnyFilled = {}, {}, false
+local function look(queue, s, key)
+  local length = redis.pcall('LLEN', key)
+  if length ~= 0 and type(length) == 'number' then
+    listsByStep[s] = listsByStep[s] or {}
+    table.insert(listsByStep[s], {key = key, queue = queue, left = length, number = (s - 1) * #request.queues + queue.number})
+    queue.waiting, isAnyFilled = queue.waiting + length, true
+  end
+  return length ~= 0
+end
 for q, name in ipairs(request.queues) do
-  local queue, keys = {name = name, waiting = 0, tags = {}}, {}
-  for s, step in ipairs(request.steps) do keys[s] = worker.lists .. name .. step end
-  local s, unseen = 0, redis.call('EXISTS', unpack(keys))
-  while unseen > 0 and s < #keys do
-    s = s + 1
-    local length = redis.pcall('LLEN', keys[s])
-    if length ~= 0 then unseen = unseen - 1 end
-    if length ~= 0 and type(length) == 'number' then
-      listsByStep[s] = listsByStep[s] or {}
-      table.insert(listsByStep[s], {key = keys[s], queue = queue, left = length, number = (s - 1) * #request.queues + q - 1})
-      queue.waiting, isAnyFilled = queue.waiting + length, true
+  local queue, keys = {name = name, number = q - 1, waiting = 0, tags = {}}, {}
+  queues[q] = queue
+  look(queue, 1, worker.lists .. name .. request.steps[1])
+  -- Behind a backlog, only a suspect could be reached in a less urgent list.
+  if #request.steps > 1 and (queue.waiting <= most or hasDeaths) then
+    for s = 2, #request.steps do keys[s - 1] = worker.lists .. name .. request.steps[s] end
+    local unseen = redis.call('EXISTS', unpack(keys))
+    for at = 1, unseen > 0 and #keys or 0 do
+      if unseen > 0 and look(queue, at + 1, keys[at]) then unseen = unseen - 1 end
     end
   end
-  queues[q] = queue
 end
 local time = (isAnyFilled or hasRules) and redis.call('TIME')
 -- If the book has another type, the script fails here, before it has taken anything.
@@ -101,8 +107,8 @@ end
 
 local function take(list, text)
   local queue, at = list.queue, #entries
-  local tag = worker.tagHead .. queue.name .. format(':%d', request.first + taken)
-  queue.entryEnd = queue.entryEnd or ', "", ' .. cjson.encode(queue.name) .. ']'
+  if not queue.tagHead then queue.tagHead, queue.entryEnd = worker.tagHead .. queue.name, ', "", ' .. cjson.encode(queue.name) .. ']' end
+  local tag = queue.tagHead .. format(':%d', first + taken)
   -- Whoever reads the book finds JSON there, also for a text that is no message.
   entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson.encode(text)) .. queue.entryEnd
   -- Whole seconds: Redis would parse every fraction in a small sorted set for each member that it adds.
