@@ -14,8 +14,9 @@ const shared: Readonly<Record<string, string>> = {
   handBack: 'io/brokers/redis/held-messages/hand-back.lua',
 };
 
-/** Functions that scripts in TypeScript's strings begin with. */
-const parts: Readonly<Record<string, string>> = {
+/** What only TypeScript needs. */
+const ofTypeScript: Readonly<Record<string, string>> = {
+  readDepths: 'io/brokers/redis/depths/read-depths.lua',
   ring: 'io/brokers/redis/ring.lua',
 };
 
@@ -36,7 +37,7 @@ function scriptIn(path: string): string {
 
 /** The scripts as a module, because a bundle has no files beside it. */
 export function buildLuaScripts(): string {
-  const exports = Object.entries({ ...shared, ...parts }).map(([name, path]) => {
+  const exports = Object.entries({ ...shared, ...ofTypeScript }).map(([name, path]) => {
     return `/** ${path} */\nexport const ${name}Lua: string =\n  ${JSON.stringify(scriptIn(join(ROOT, path)))};\n`;
   });
   return ['// Made by npm run generate from the files that it names; do not edit.\n', ...exports].join('\n');

@@ -9,7 +9,7 @@ import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import type { ResultsPlace } from '#io/brokers/redis/redis-settlements.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
-import { readBrokerDepths } from '#io/brokers/redis/read-depths.ts';
+import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { Settler } from '#worker/runtime/settler.ts';

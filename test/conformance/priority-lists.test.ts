@@ -6,7 +6,7 @@ import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.t
 import { readdress } from '#io/brokers/redis/readdress.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
-import { readBrokerDepths } from '#io/brokers/redis/read-depths.ts';
+import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { jobs } from '#operator/maintenance/jobs.ts';
 import { StalledQueues } from '#operator/depths/stalled-queues.ts';
 import { benchOf } from '../support/job-bench.ts';

@@ -5,7 +5,7 @@ import { answerWhereKnown, askWhereKnown } from '#io/brokers/redis/unknown-tasks
 import type { AnswerWhereKnown, PlaceAnswer, UnknownTask } from '#io/brokers/task-places.ts';
 import { claimDatabase } from '#io/redis/claim.ts';
 import type { AskedTask } from '#io/brokers/broker-depths.ts';
-import { readBrokerDepths } from '#io/brokers/redis/read-depths.ts';
+import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
 import { redisClient } from '../support/run-stores.ts';
 

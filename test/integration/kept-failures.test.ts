@@ -9,7 +9,7 @@ import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { contentsOnRabbit } from '#io/brokers/rabbitmq/rabbit-contents.ts';
 import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
-import { readBrokerDepths } from '#io/brokers/redis/read-depths.ts';
+import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { writeRules } from '#io/brokers/redis/write-rules.ts';
 import { runPython } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';

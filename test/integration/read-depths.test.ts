@@ -2,7 +2,7 @@ import { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { queueKeys } from '#core/celery/queue-key.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
-import { readBrokerDepths } from '#io/brokers/redis/read-depths.ts';
+import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
 import { readHeld } from '#io/runs/redis/read-held.ts';
 import { type RunningRedis, startRedis } from '../support/redis.ts';
 

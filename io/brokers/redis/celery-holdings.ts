@@ -7,7 +7,7 @@ import { parseBook, type CeleryBook } from '../celery-book.ts';
 import { answered } from './answered.ts';
 import { CeleryQueues, placeIn } from './celery-queues.ts';
 import { LargeBooks } from './large-books.ts';
-import type { BookTags } from './read-depths.ts';
+import type { BookTags } from './depths/read-depths.ts';
 
 const TAGS_A_CALL = 500;
 

@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
-import type { BookTags } from './read-depths.ts';
+import type { BookTags } from './depths/read-depths.ts';
 
 const TAGS_A_CALL = 5_000;
 /** How long tags are used after the number of messages has changed, and how long otherwise. */

@@ -11,7 +11,7 @@ import { heldIds } from './held-ids.ts';
 import { addressesOf, pushedMessage } from './queue-address.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readBeat } from './read-beat.ts';
-import { readBrokerDepths } from './read-depths.ts';
+import { readBrokerDepths } from './depths/read-depths.ts';
 import { readdress } from './readdress.ts';
 import { RedisBroker } from './redis-broker.ts';
 import { RedisCanvases } from './redis-canvases.ts';

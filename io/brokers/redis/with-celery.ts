@@ -1,5 +1,5 @@
 import type { TakenMessages, WorkerLease } from '../broker-depths.ts';
-import type { RedisDepths } from './read-depths.ts';
+import type { RedisDepths } from './depths/read-depths.ts';
 
 /**
  * Adds what Celery workers hold to a reading, so that they look like our own workers: their running tasks are the

@@ -1,4 +1,4 @@
-import type { TakenMessages, WorkerLease } from '../broker-depths.ts';
+import type { TakenMessages, WorkerLease } from '../../broker-depths.ts';
 
 /** What a script returns for several values of each thing. */
 export type Flat = readonly (string | number)[];

@@ -1,0 +1,65 @@
+-- The part of `read-depths.lua` for the messages that workers have. It adds nothing if they are too many to count.
+--
+-- taken            (pod UID, n, queue, count) in the book of TypeScript workers
+-- servedElsewhere  the queues of some messages that workers outside of WorkerPools have
+-- books            for each Celery worker's book a list: its name, the seconds since its worker reported, the number
+--                  of messages, and their tags unless they are too many
+
+-- More tags than this are not read in one call: the script would block all other clients for too long.
+local MOST_TAGS = 20000
+-- If Celery workers hold more messages than this, nobody counts them.
+local MOST_HELD = 500000
+-- How many messages of workers outside of WorkerPools are read, to learn their queues, and how many long ones.
+local OTHERS_READ, LONG_OTHERS_READ, LONG_BYTES = 1000, 8, 4096
+
+local function readBooks(names, tagsLeft)
+  local books = add('books', {})
+  for _, name in ipairs(names) do
+    local count = redis.call('HLEN', prefix .. 'unacked:' .. name)
+    local reported = redis.call('ZSCORE', prefix .. 'unacked_index:' .. name, 'arp:reported')
+    local book = count <= tagsLeft and redis.call('HKEYS', prefix .. 'unacked:' .. name) or {}
+    tagsLeft = tagsLeft - #book
+    table.insert(book, 1, count)
+    table.insert(book, 1, reported and string.format('%.0f', redis.call('TIME')[1] - reported) or '')
+    table.insert(book, 1, name)
+    books[#books + 1] = book
+  end
+end
+
+local function queueIn(entry)
+  local queue = string.match(string.sub(entry, -1300), '"([^"]*)"%]%s*$')
+  if not queue or not string.find(queue, '\\', 1, true) then return queue end
+  local isText, name = pcall(cjson.decode, '"' .. queue .. '"')
+  return isText and name
+end
+
+local function readSharedBook(book)
+  local taken, others = add('taken', {}), add('servedElsewhere', {})
+  local counts, owners, known, unread, longUnread = {}, {}, {}, OTHERS_READ, LONG_OTHERS_READ
+  for _, tag in ipairs(redis.call('HKEYS', book)) do
+    local owner = string.match(tag, '^arp:([^:]+:.+):[^:]*$')
+    if owner then
+      if not counts[owner] then owners[#owners + 1] = owner end
+      counts[owner] = (counts[owner] or 0) + 1
+    elseif unread > 0 and string.sub(tag, 1, 4) ~= 'arp:' then
+      unread = unread - 1
+      local isLong = redis.call('HSTRLEN', book, tag) > LONG_BYTES
+      if isLong then longUnread = longUnread - 1 end
+      local queue = (not isLong or longUnread >= 0) and queueIn(redis.call('HGET', book, tag))
+      if queue and not known[queue] then known[queue], others[#others + 1] = true, queue end
+    end
+  end
+  for _, owner in ipairs(owners) do
+    local uid, n, queue = string.match(owner, '^([^:]*)%.(%d+):(.*)$')
+    if uid then append(taken, uid, n, queue, counts[owner]) end
+  end
+end
+
+local function readHeld()
+  local tagsLeft = MOST_TAGS - redis.call('HLEN', prefix .. 'unacked')
+  local names, held = redis.call('HKEYS', prefix .. 'arp:books'), 0
+  for _, name in ipairs(names) do held = held + redis.call('HLEN', prefix .. 'unacked:' .. name) end
+  if tagsLeft < 0 or held > MOST_HELD then return end
+  readBooks(names, tagsLeft)
+  readSharedBook(prefix .. 'unacked')
+end

@@ -1,0 +1,31 @@
+-- The part of `read-depths.lua` for pods.
+--
+-- leases   (pod UID, lease of its latest worker)
+-- resting  (pod UID, ms until it takes messages again)
+
+local function getAll(keys)
+  local values = {}
+  for first = 1, #keys, 1000 do
+    local part = redis.call('MGET', unpack(keys, first, math.min(first + 999, #keys)))
+    for at, value in ipairs(part) do values[first + at - 1] = value end
+  end
+  return values
+end
+
+local function readPods(uids)
+  local leases, resting = add('leases', {}), add('resting', {})
+  local function keysOf(keyOf)
+    local keys = {}
+    for at, uid in ipairs(uids) do keys[at] = prefix .. keyOf(uid, at) end
+    return keys
+  end
+  local starts = getAll(keysOf(function(uid) return 'arp:i:' .. uid end))
+  local texts = getAll(keysOf(function(uid, at) return 'arp:w:' .. uid .. '.' .. (starts[at] or '') end))
+  local rests = keysOf(function(uid) return 'arp:rest:' .. uid end)
+  local isAnyResting = anyOf(rests)
+  for at, uid in ipairs(uids) do
+    if starts[at] and texts[at] then append(leases, uid, texts[at]) end
+    local restMs = isAnyResting and redis.call('PTTL', rests[at]) or 0
+    if restMs > 0 then append(resting, uid, restMs) end
+  end
+end

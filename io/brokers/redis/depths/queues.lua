@@ -1,0 +1,27 @@
+-- The part of `read-depths.lua` for queues. A key that is no list counts as empty, so that it hides no other queue.
+--
+-- waiting    the number of messages of each queue
+-- takenEver  how many messages workers have taken from each so far
+-- lists      (queue, list) of the less urgent lists that have messages
+-- dead       (queue, number of dead letters) of queues that have any
+
+local function lengthOf(key)
+  local length = redis.pcall('LLEN', key)
+  return type(length) == 'number' and length or 0
+end
+
+local function readQueues(queues)
+  local waiting, takenEver, lists, dead = add('waiting', {}), add('takenEver', {}), add('lists', {}), add('dead', {})
+  local totals = #queues > 0 and redis.call('HMGET', prefix .. 'arp:traffic:taken', unpack(queues))
+  for q, queue in ipairs(queues) do
+    local keys = {prefix .. 'arp:dead:' .. queue, prefix .. queue}
+    for s, step in ipairs(request.steps) do keys[s + 2] = keys[2] .. step end
+    waiting[q], takenEver[q] = 0, tonumber(totals[q] or '0')
+    for k = 1, anyOf(keys) and #keys or 0 do
+      local count = lengthOf(keys[k])
+      if k > 1 then waiting[q] = waiting[q] + count end
+      if k == 1 and count > 0 then append(dead, queue, count) end
+      if k > 2 and count > 0 then append(lists, queue, keys[k]) end
+    end
+  end
+end

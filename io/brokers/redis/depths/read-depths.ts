@@ -1,0 +1,119 @@
+import type { Redis } from 'ioredis';
+import { listEndings, usualPriorityLists } from '#core/celery/queue-key.ts';
+import { redisScript } from '../../../redis/redis-script.ts';
+import type { BrokerDepths, DepthsWanted, StoredRules } from '../../broker-depths.ts';
+import { readDepthsLua } from '../../lua-scripts.ts';
+import { parseLeases, parseTaken, partsOf, type Flat } from './parse-depths.ts';
+
+/** How many queues one call covers: a script blocks all other clients. All calls of one reading are sent together. */
+const queuesPerCall = 200;
+
+const readDepths = redisScript(readDepthsLua);
+
+export interface RedisDepthsWanted extends DepthsWanted {
+  /** The separators between a queue's name and a priority. Default: kombu's own. */
+  readonly separators?: Iterable<string>;
+}
+
+export interface RedisDepths extends Omit<BrokerDepths, 'unread'> {
+  /** The books of Celery workers. `taken` does not count their messages. */
+  readonly books: readonly BookTags[];
+}
+
+/** The messages that a Celery worker holds. */
+export interface BookTags {
+  readonly name: string;
+  readonly count: number;
+  /** Empty if there are too many to read in one call. */
+  readonly tags: readonly string[];
+  /** How long ago the worker last reported. Undefined if it has not yet. */
+  readonly silentSeconds?: number;
+}
+
+/**
+ * Reads the depths of a broker's queues, the messages that workers have claimed, and the leases of the workers in these
+ * pods.
+ */
+export async function readBrokerDepths(
+  broker: Redis,
+  prefix: string,
+  { queues, podUids, separators = [usualPriorityLists.separator] }: RedisDepthsWanted,
+): Promise<RedisDepths> {
+  const [first = [], ...rest] = chunksOf(queues);
+  const steps = listEndings(separators).slice(1);
+  const requests = [{ queues: first, podUids }, ...rest.map((chunk) => ({ queues: chunk }))];
+  const calls = requests.map((request) => readDepths.run(broker, [], [JSON.stringify({ prefix, steps, ...request })]));
+  const replies = (await Promise.all(calls)).map((flat) => Object.fromEntries(partsOf(flat as Flat, 2)) as Reply);
+  const [waiting, takenEver] = [replies.flatMap((each) => each.waiting), replies.flatMap((each) => each.takenEver)];
+  return {
+    waiting: new Map(queues.map((queue, at) => [queue, waiting[at] ?? 0])),
+    takenEver: new Map(queues.map((queue, at) => [queue, takenEver[at] ?? 0])),
+    dead: numbersByName(replies.flatMap(({ dead }) => dead)),
+    lists: listsByQueue(replies.flatMap(({ lists }) => partsOf(lists, 2))),
+    ...ofWorkers(replies[0] ?? {}),
+  };
+}
+
+/** What the script says of the queues of one call. */
+interface Reply extends ReplyOnWorkers {
+  readonly waiting: readonly number[];
+  readonly takenEver: readonly number[];
+  readonly lists: readonly string[];
+  readonly dead: Flat;
+}
+
+/** What it says in the first call only. */
+interface ReplyOnWorkers {
+  readonly taken?: Flat;
+  readonly servedElsewhere?: readonly string[];
+  readonly books?: readonly Flat[];
+  readonly leases?: readonly string[];
+  readonly resting?: Flat;
+  readonly unknown?: Flat;
+  readonly rules?: Flat;
+  readonly keptFailures?: Flat;
+}
+
+function ofWorkers(reply: ReplyOnWorkers): Omit<RedisDepths, keyof Omit<Reply, keyof ReplyOnWorkers>> {
+  const { taken, books = [], leases = [], resting = [], unknown = [], rules = [], keptFailures = [] } = reply;
+  return {
+    books: books.map(parseBookTags),
+    servedElsewhere: new Set(reply.servedElsewhere),
+    ...(taken === undefined ? {} : { taken: parseTaken(taken) }),
+    leases: parseLeases(leases),
+    rules: parseStoredRules(rules, keptFailures),
+    resting: numbersByName(resting),
+    unknown: partsOf(unknown, 2).map(([question, atMs]) => {
+      const [queue = '', task = '', podUid = ''] = JSON.parse(String(question)) as string[];
+      return { queue, task, podUid, atMs: Number(atMs) };
+    }),
+  };
+}
+
+function numbersByName(flat: Flat): ReadonlyMap<string, number> {
+  return new Map(partsOf(flat, 2).map(([name, number]) => [String(name), Number(number)]));
+}
+
+function parseStoredRules(rules: Flat, failed: Flat): ReadonlyMap<string, StoredRules> {
+  const stored = new Map<string, StoredRules>();
+  for (const [queue, text, waitMs] of partsOf(rules, 3))
+    stored.set(String(queue), { text: String(text), nextInMs: Number(waitMs) });
+  for (const [queue, most] of partsOf(failed, 2))
+    stored.set(String(queue), { text: '', nextInMs: 0, ...stored.get(String(queue)), keptFailures: Number(most) });
+  return stored;
+}
+
+function parseBookTags([name, silent, count, ...tags]: Flat): BookTags {
+  const silentSeconds = silent === '' ? {} : { silentSeconds: Number(silent) };
+  return { name: String(name), count: Number(count), tags: tags.map(String), ...silentSeconds };
+}
+
+function listsByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string, readonly string[]> {
+  const byQueue = Map.groupBy(found, ([queue = '']) => queue);
+  return new Map([...byQueue].map(([queue, pairs]) => [queue, pairs.map(([, list = '']) => list)]));
+}
+
+function chunksOf(queues: readonly string[]): (readonly string[])[] {
+  const count = Math.ceil(queues.length / queuesPerCall);
+  return Array.from({ length: count }, (_, i) => queues.slice(i * queuesPerCall, (i + 1) * queuesPerCall));
+}
