@@ -153,6 +153,11 @@ function byKilledProcesses(): readonly EndingRow[] {
       inPool: failed('PoisonMessage', { runs: 3, letters: ['Poison'] }),
       native: succeeded(4),
     },
+    {
+      ...{ name: 'sys.exit, rejected and late', task: 'late without limit', way: 'sys.exit', times: 3 },
+      inPool: failed('PoisonMessage', { runs: 3, letters: ['Poison'] }),
+      native: succeeded(4),
+    },
     { name: 'one killed process, retried', task: 'retries if lost', way, times: 1, inPool: succeeded(2) },
     { name: 'killed processes, retried', task: 'retries if lost', way, inPool: failed('WorkerLostError', { runs: 2 }) },
   ];

@@ -154,6 +154,13 @@ test.concurrent("the app's own settings count as those of a task do, and onLost:
   expect(await lab.client.keys('arp:requeued:*')).toEqual([]);
 });
 
+test.concurrent('an older Celery, which stores only an Exception, has a result for the others too', async (context) => {
+  const { lab, ends } = await open(context, 'Redis', { pool: 'threads', isNative: false, slots: 1, release: '5.2.7' });
+  const ways = ['CancelledError', 'sys.exit', 'MemoryError'];
+  for (const way of ways) await lab.send(way, { way });
+  await ends(Object.fromEntries(ways.map((way) => [way, failed(way === 'MemoryError' ? way : 'WorkerLostError')])));
+});
+
 const asSuspect = { arpeggio_suspect: [0, 'dead.1', 1] };
 
 test.concurrent.for([

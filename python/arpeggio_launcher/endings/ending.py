@@ -9,7 +9,8 @@ from enum import Enum
 from typing import Any
 
 from billiard.einfo import ExceptionInfo
-from billiard.exceptions import Terminated
+from billiard.exceptions import Terminated, WorkerLostError
+from celery import VERSION
 from celery.exceptions import Ignore, Reject, Retry
 from celery.utils.serialization import UnpickleableExceptionWrapper
 
@@ -18,6 +19,8 @@ from ..shared_with_operator import MOST_ERROR_CHARACTERS, MOST_TRACEBACK_CHARACT
 
 # Marks the Ignore with which `Task.replace` ends. It is an argument, because only those leave a process of the pool.
 REPLACED_BY = 'arpeggio: replaced by '
+# Earlier releases cannot store an exception that is no `Exception`.
+STORES_ANY_ERROR = VERSION[:2] >= (5, 7)
 
 
 class Settlement(Enum):
@@ -46,10 +49,23 @@ class Ending:
         return self.state in ('Raised', 'Rejected')
 
 
+def storable(info: ExceptionInfo) -> ExceptionInfo:
+    """What costs prefork its process is a lost process in every pool. `SystemExit` would end a waiting client."""
+    error = _error_in(info)
+    is_exit = isinstance(error, (SystemExit, KeyboardInterrupt))
+    if isinstance(error, Exception) or (STORES_ANY_ERROR and not is_exit):
+        return info
+    try:
+        raise WorkerLostError(f'Worker exited prematurely: {brief(error)}.')
+    except WorkerLostError:
+        lost = ExceptionInfo()
+    lost.traceback = f'{info.traceback}\n{lost.traceback}'
+    return lost
+
+
 def ending_by(info: ExceptionInfo, was_traced: bool) -> Ending:
     """`was_traced`: the exception was caught where the task ran, and was dealt with there."""
-    error = info.exception
-    error = error.exc if type(error).__name__ == 'ExceptionWithTraceback' else error
+    error = _error_in(info)
     if isinstance(error, Terminated):
         return Ending('Stopped', {'error': 'terminated'})
     try:
@@ -59,6 +75,12 @@ def ending_by(info: ExceptionInfo, was_traced: bool) -> Ending:
         state, details = 'Raised', {'error': type(error).__name__}
     traceback = str(info.traceback or '')[-MOST_TRACEBACK_CHARACTERS:]
     return Ending(state, details, error, traceback, info, is_stored=was_traced and not isinstance(error, Reject))
+
+
+def _error_in(info: ExceptionInfo) -> BaseException:
+    error = info.exception
+    unwrapped: BaseException = error.exc if type(error).__name__ == 'ExceptionWithTraceback' else error
+    return unwrapped
 
 
 def _note_of(error: BaseException, now: float) -> tuple[str, dict[str, Any]]:

@@ -11,11 +11,12 @@ from typing import Any, Callable, NamedTuple
 
 from billiard.einfo import ExceptionInfo
 from celery.concurrency.base import BasePool
-from celery.exceptions import WorkerLostError, WorkerShutdown, WorkerTerminate
+from celery.exceptions import WorkerShutdown, WorkerTerminate
 from celery.worker import state
 
 from ..pod_status import log
 from ..running_tasks import unsettled_requests
+from .ending import storable
 from .watched_request import WatchedRequest
 
 
@@ -37,13 +38,13 @@ def end_whatever_escapes(
         except BaseException as error:
             if has_time_limit and _is_timeout_of_gevent(error, pool):
                 raise  # The pool reports it.
-            return Escaped(error, _info_of(error))
+            return Escaped(error, ExceptionInfo())
 
     def report(outcome: Any) -> None:
         if isinstance(outcome, Escaped) and isinstance(request, WatchedRequest):
             _end(request, outcome)
         elif on_return:  # For a task with its own Strategy, a failure is what tracing returns for one.
-            on_return((1, outcome.info, 0.0) if isinstance(outcome, Escaped) else outcome)
+            on_return((1, storable(outcome.info), 0.0) if isinstance(outcome, Escaped) else outcome)
 
     if isinstance(request, WatchedRequest):
         unsettled_requests.add(request)
@@ -59,14 +60,6 @@ def _end(request: WatchedRequest, escaped: Escaped) -> None:
             log(f'Celery could not end a task, which counts as failed: {error!r}')
     if isinstance(escaped.error, (WorkerShutdown, WorkerTerminate)):
         raise escaped.error  # Whether the worker then ends is up to its pool, as in Celery.
-
-
-def _info_of(error: BaseException) -> ExceptionInfo:
-    """As with prefork, where these two end the process. Stored as they are, they would end a client that waits."""
-    if not isinstance(error, (SystemExit, KeyboardInterrupt)):
-        return ExceptionInfo()
-    lost = WorkerLostError(f'The task ended with {error!r}.')
-    return ExceptionInfo((WorkerLostError, lost, error.__traceback__))
 
 
 def _is_timeout_of_gevent(error: BaseException, pool: BasePool) -> bool:

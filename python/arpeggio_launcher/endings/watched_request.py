@@ -14,7 +14,7 @@ from celery.app import trace
 from celery.exceptions import TimeLimitExceeded
 from celery.worker.request import Request
 
-from .ending import Ending, Settlement, ending_by
+from .ending import Ending, Settlement, ending_by, storable
 
 if TYPE_CHECKING:
     from .conclusion import Conclusion
@@ -53,6 +53,8 @@ class WatchedRequest(Request):
         return _end(self, Ending(state), super().on_success, outcome, **kwargs)
 
     def on_failure(self, exc_info: ExceptionInfo, *args: Any, **kwargs: Any) -> Any:
+        if not self.arpeggio_stopped_as:  # Otherwise an exit is that of the process which the worker has ended.
+            exc_info = storable(exc_info)
         ending = ending_by(exc_info, was_traced=kwargs.get('return_ok', False))
         # For a task that has raised this error, Celery would end the whole worker, with the message unsettled.
         with contextlib.suppress(*([MemoryError] if isinstance(ending.error, MemoryError) else [])):

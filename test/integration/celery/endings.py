@@ -87,6 +87,8 @@ WAYS: dict[str, Callable[[Task, Any], object]] = {
 
 def end(task: Task, way: str, detail: Any = None, times: int = PATIENCE) -> str:
     """The first runs end in this way, and any later one with a value."""
+    # Celery stores RETRY after it has sent the task again, which could replace the result of this run.
+    wait_for(lambda: way != 'Retry' or int(notes.hget('left', task.request.id) or 0) >= task.request.retries)
     if notes.hincrby('runs', task.request.id) <= times:
         WAYS[way](task, detail)
     return 'value'
@@ -109,6 +111,11 @@ for name, options in {
 @app.task(name='errback')
 def errback(request: Any, _error: object, _traceback: object) -> None:
     notes.hincrby('errbacks', request.id)
+
+
+@signals.task_postrun.connect
+def note_left(task_id: str, **_: object) -> None:
+    notes.hincrby('left', task_id)
 
 
 @signals.task_revoked.connect
