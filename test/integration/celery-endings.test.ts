@@ -69,8 +69,9 @@ async function revokeWhatWaits({ lab, ends }: Worker): Promise<void> {
   await ends({ revoker: succeeded(), unwanted: revoked(0) });
 }
 
-async function loseConnection({ lab, slots, isNative, ends, hasFreeSlots }: Worker): Promise<void> {
-  const long = Array.from({ length: Math.ceil(slots / 2) }, (_, at) => `cut off ${at}`);
+/** Half of the slots have a task when the connection breaks. */
+async function cutOff({ lab, slots, ends }: Worker, name: string, meanwhile?: () => Promise<void>): Promise<void> {
+  const long = Array.from({ length: Math.ceil(slots / 2) }, (_, at) => `${name} ${at}`);
   const all = (outcome: Outcome) => Object.fromEntries(long.map((id) => [id, outcome]));
   for (const id of long) await lab.send(id, { way: 'wait' });
   await ends(all(stillRuns));
@@ -78,12 +79,19 @@ async function loseConnection({ lab, slots, isNative, ends, hasFreeSlots }: Work
   lab.cutBrokerConnections();
   const isBack = () => lab.until(() => expect(lab.log.slice(since)).toContain('Connected to'));
   // The pool solo hears nothing while its task runs.
-  if (slots > 1) await isBack().then(() => hasFreeSlots('beside the cut off', slots - long.length));
+  if (slots > 1) await isBack().then(meanwhile);
   await lab.client.mset(long.flatMap((id) => [`open:${id}`, '']));
   await ends(all(succeeded()));
   await isBack();
-  // Celery itself fills its slots again only one by one.
-  await hasFreeSlots('after the cut', isNative ? 1 : slots);
+}
+
+async function loseConnection(worker: Worker): Promise<void> {
+  await cutOff(worker, 'cut off', () => worker.hasFreeSlots('beside the cut off', worker.slots / 2));
+  // Celery itself fills its slots again only as new tasks end.
+  if (worker.isNative) return;
+  await worker.holdsNothing();
+  await cutOff(worker, 'cut off again');
+  await worker.hasFreeSlots('after the cut');
 }
 
 async function killWorker({ lab, isNative, ends }: Worker): Promise<void> {
