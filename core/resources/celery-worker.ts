@@ -1,43 +1,18 @@
 import { z } from 'zod';
+import { workerOptions } from '../celery/settings/worker-options.ts';
 import { celeryBeatSchema } from './celery-beat.ts';
 import { maxMemory, maxTasks } from './child-limits.ts';
 
 /** The fields of a WorkerPool that say how an image with a Celery app is run. */
 
-/**
- * Options of `celery worker` that would contradict the pool or its queues, each with what to do instead. The short form
- * may have its value attached, as in `-c4`.
- */
-const ownOptions: readonly { readonly long: readonly string[]; readonly short?: string; readonly wayOut: string }[] = [
-  { long: ['app'], short: 'A', wayOut: 'the app stands in celery.app' },
-  { long: ['broker', 'result-backend'], short: 'b', wayOut: 'the connection of the queues says where the broker is' },
-  { long: ['queues', 'exclude-queues'], short: 'QX', wayOut: 'the queues stand in spec.queues' },
-  {
-    long: ['concurrency', 'autoscale'],
-    short: 'c',
-    wayOut: 'set spec.concurrency, and spec.autoscaling for more pods',
-  },
-  { long: ['pool'], short: 'P', wayOut: 'set celery.pool' },
-  { long: ['prefetch-multiplier'], wayOut: 'set spec.prefetch' },
-  { long: ['max-tasks-per-child'], wayOut: 'set celery.maxTasksPerChild' },
-  { long: ['max-memory-per-child'], wayOut: 'set celery.maxMemoryPerChild' },
-  { long: ['hostname'], short: 'n', wayOut: 'each worker is named after its pod' },
-  { long: ['detach', 'pidfile'], short: 'D', wayOut: 'Kubernetes looks after the process' },
-  {
-    long: ['beat'],
-    short: 'B',
-    wayOut: 'every pod would send the schedule again; set celery.beat',
-  },
-  { long: ['purge', 'discard'], wayOut: 'every new pod would delete the tasks that wait' },
-];
-
-const argumentRules = ownOptions.map(({ long, short, wayOut }) => {
-  const shape = `^(--(${long.join('|')})(=.*)?${short === undefined ? '' : `|-[${short}].*`})$`;
-  const names = [...long.map((name) => `--${name}`), ...(short ?? '').split('').map((letter) => `-${letter}`)];
-  return {
-    rule: `self.all(each, !each.matches('${shape}'))`,
-    message: `leave out ${names.join(', ')}: ${wayOut}`,
-  };
+/** A rule for each refused option. The short form may have its value attached, as in `-c4`. */
+const argumentRules = workerOptions.flatMap((option) => {
+  if (option.verdict !== 'Refused') return [];
+  const long = option.names.flatMap((name) => (name.startsWith('--') ? [name.slice(2)] : []));
+  const short = option.names.flatMap((name) => (name.startsWith('--') ? [] : [name.slice(1)])).join('');
+  const shape = `^(--(${long.join('|')})(=.*)?${short === '' ? '' : `|-[${short}].*`})$`;
+  const message = `leave out ${option.names.join(', ')}: ${option.wayOut}`;
+  return [{ rule: `self.all(each, !each.matches('${shape}'))`, message }];
 });
 
 export const celeryWorkerSchema = z

@@ -227,6 +227,12 @@ export const settingsSafeReasons = {
     'The app declares a queue with other arguments than it has in RabbitMQ. The workers use it as it is, and clients of the app cannot send to it.',
   QueueMissing:
     'The app lists a queue that has no TaskQueue, or sends tasks to one. There they wait, and no pool starts for them.',
+  OptionRefused: 'The workers have an option that celery.args may not have, such as --beat; the message names it.',
+  CeleryUntested: 'The image has a newer Celery than those with which pools are tested. The status is Unknown.',
+  SettingsDormant:
+    'Nothing is unsafe. The app has settings that need late acknowledgement, and does not ask for that itself.',
+  SettingsUnknown: 'Nothing is known to be unsafe. The app has settings that Arpeggio does not know.',
+  SettingsReplaced: 'Nothing is unsafe. The pool replaces settings of the app; the message names them.',
 } as const;
 
 /** Reasons of the condition BeatSending of a WorkerPool with celery.beat. */

@@ -1,3 +1,4 @@
+import { noticesOf, type Notice } from '#core/celery/settings/setting-notices.ts';
 import type { SettingsSafeReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './condition-list.ts';
 
@@ -7,7 +8,7 @@ export type Concerns = Readonly<Record<string, readonly string[]>>;
 /** The most tasks or values that the message names for one concern. Each missing queue is named. */
 const mostNamed = 5;
 
-type Concern = Exclude<SettingsSafeReason, 'AllSafe'>;
+type Concern = Exclude<SettingsSafeReason, 'AllSafe' | Notice>;
 
 /** A sentence for each concern, with the way out. The first that was found gives the condition its reason. */
 const sentences: Readonly<Record<Concern, (what: string) => string>> = {
@@ -33,27 +34,29 @@ const sentences: Readonly<Record<Concern, (what: string) => string>> = {
     `the app has the global_keyprefix ${what}, and the workers use that of the connection, so clients of the app wait for ever: write it into the connection Secret, under the key in brackets`,
   QueueArgumentsDiffer: (what) =>
     `the broker refuses the app's declaration of ${what}, so the workers use the queue as it is, and clients of the app cannot send to it: write the app's arguments into queueArguments, maxPriority and queueType of the TaskQueue, then delete the queue in the broker when it is empty; or change the app`,
+  OptionRefused: (what) =>
+    `the workers have the option ${what}, which contradicts the pool: take it out of spec.celery.args, or take its variable CELERY_WORKER_… out of the image and the pool`,
   QueueMissing: (what) =>
     `the app sends tasks to ${what}, where they wait for ever if no other worker takes them: create a TaskQueue with this queueName, and list it in spec.queues of a pool`,
 };
 
 /**
  * Judges whether the settings of a Celery app would lose, double or hide work. Undefined while no worker has told them:
- * the last judgement then stays.
+ * the last judgement then stays. Settings that are only replaced or unknown are named, and make nothing `False`.
  */
 export function judgeSettingsSafe(concerns: Concerns | undefined): Verdict | undefined {
   if (concerns === undefined) return undefined;
   const found = (Object.keys(sentences) as Concern[]).filter((reason) => (concerns[reason] ?? []).length > 0);
-  const [reason] = found;
-  if (reason === undefined) {
-    return verdict('True', 'AllSafe', 'no setting of the Celery app loses, doubles or hides work');
-  }
-  const message = found
-    .map((each) =>
-      sentences[each]((concerns[each] ?? []).slice(0, each === 'QueueMissing' ? undefined : mostNamed).join(', ')),
-    )
-    .join('; ');
-  return verdict('False', reason, message);
+  const notices = noticesOf(concerns);
+  const troubles = found.map((each) =>
+    sentences[each]((concerns[each] ?? []).slice(0, each === 'QueueMissing' ? undefined : mostNamed).join(', ')),
+  );
+  const message = [...troubles, ...notices.map(({ sentence }) => sentence)].join('; ');
+  const [[reason], [notice]] = [found, notices];
+  if (reason !== undefined) return verdict('False', reason, message);
+  if (notice !== undefined)
+    return verdict(notice.reason === 'CeleryUntested' ? 'Unknown' : 'True', notice.reason, message);
+  return verdict('True', 'AllSafe', 'no setting of the Celery app loses, doubles or hides work');
 }
 
 /** Workers tell all queues that their app lists or sends to. Those that have a TaskQueue are no concern. */
@@ -69,6 +72,6 @@ export function withoutOldSettings<C extends { readonly type: string }>(
   return runtime === 'Celery' ? conditions : conditions?.filter(({ type }) => type !== 'SettingsSafe');
 }
 
-function verdict(status: 'True' | 'False', reason: SettingsSafeReason, message: string): Verdict {
+function verdict(status: Verdict['status'], reason: SettingsSafeReason, message: string): Verdict {
   return { type: 'SettingsSafe', status, reason, message };
 }

@@ -28,6 +28,9 @@ def print_description(name: str) -> NoReturn:
     if not needs_home:
         os.environ['HOME'] = '/tmp'  # as in a pool
     import_celery('prefork')
+    from celery import Task
+
+    Task.acks_late = True  # as in a pool, so that a task's own value can be told from the app's
     description = {**describe(_load(name)), 'needsHome': needs_home}
     sys.stdout.flush()
     print('\n' + DESCRIPTION_MARK + json.dumps(description, default=str), file=out, flush=True)
@@ -59,8 +62,30 @@ def describe(app: Celery) -> dict[str, Any]:
         'beatScheduler': scheduler,
         'hasDjangoBeat': has_django_beat,
         'virtualenvPython': sys.executable if sys.prefix != sys.base_prefix else None,
+        'settings': _notices_of(app),
         'gpuModules': [name for name in GPU_MODULES if name in sys.modules],
     }
+
+
+def _notices_of(app: Celery) -> dict[str, list[str]]:
+    """What the pool that `init` writes will name. Its connection is not known, and `init` has other words for that."""
+    from .address_settings import BROKER_PARTS, RESULTS_PARTS, URL_SETTINGS
+    from .app_settings import PREFIX_KEYS, AppSettings
+    from .named_settings import notices_of
+    from .pod import Pod
+    from .pool_type import type_of
+    from .servers import Servers
+
+    conf = app.conf
+    has_own_store = _scheme_of(conf.result_backend) not in ('', 'disabled', 'redis', 'rediss', 'sentinel')
+    options = {'pool': type_of(conf.worker_pool), 'keepsResultBackend': has_own_store}
+    pod = Pod({'ARPEGGIO_CELERY': json.dumps(options), 'ARPEGGIO_CONNECTION_DIR': os.devnull})
+    broker = 'amqp://' if 'amqp' in _scheme_of(conf.first('broker_url', 'BROKER_URL')) else 'redis://'
+    urls = {'CELERY_BROKER_URL': broker + 'localhost', 'CELERY_RESULT_BACKEND': 'redis://localhost'}
+    settings = AppSettings(pod, Servers(pod, urls), '')
+    settings.note_own_values(conf)
+    told = {*URL_SETTINGS, *BROKER_PARTS, *RESULTS_PARTS, *(f'{key}.global_keyprefix' for key in PREFIX_KEYS)}
+    return notices_of(app, pod, settings.differing - told - {'worker_concurrency'}, bool(conf.task_acks_late))
 
 
 def _load(name: str) -> Celery:

@@ -1,4 +1,7 @@
-"""Settings that win over those of the application, also where Django holds them."""
+"""Settings that win over those of the application, also where Django holds them.
+
+`core/celery/settings/app-settings.ts` has the verdict on each setting, and a test compares it with `in_pool`.
+"""
 
 from __future__ import annotations
 
@@ -8,7 +11,10 @@ from urllib.parse import unquote
 
 from celery import Celery
 from celery.app.utils import Settings
+from celery.utils.text import match_case
 
+from . import address_settings
+from .named_settings import replaced_in
 from .pod import Pod
 from .pod_status import log
 from .servers import Servers, places_in
@@ -36,19 +42,43 @@ class AppSettings:
             self.merged[key] = {**value, **self.merged.get(key, {})}
         # Prefixes of keys that the application names, and the connection does not.
         self.other_prefixes: set[str] = set()
+        # What counts in this pool for each replaced setting, also where an option or a variable brings it.
+        self.in_pool: dict[str, Any] = {
+            **_by_other_means(pod, servers),
+            **self.replaced,
+            **address_settings.of_broker(servers),
+            **({} if pod.keeps_result_store else address_settings.of_results(servers)),
+            **{f'{key}.{name}': value for key, entries in self.merged.items() for name, value in entries.items()},
+        }
+        # The names of those for which the application has another value.
+        self.differing: set[str] = set()
+        # The application's own `task_acks_late`. A worker calls `put` once.
+        self.own_acks_late = False
 
     def put_into_app(self, sender: Celery, **_: object) -> None:
-        self.put(sender.conf)
+        """Before the modules with tasks are imported, one of which may still say how the app itself acknowledges."""
+        self._put(sender.conf, {key: value for key, value in self.replaced.items() if key != 'task_acks_late'})
 
     def put(self, conf: Settings, **_: object) -> None:
+        self.own_acks_late = bool(conf.task_acks_late)
+        self._put(conf, self.replaced)
+
+    def _put(self, conf: Settings, replaced: dict[str, Any]) -> None:
         os.environ.update(self._servers.variables())  # dotenv may have replaced them.
         self._note_other_prefixes(conf)
+        self.note_own_values(conf)
         namespace = getattr(conf, 'prefix', None)  # In Django: 'CELERY_'
         merged = {key: {**(conf.get(key) or {}), **value} for key, value in self.merged.items()}
-        for key, value in {**merged, **self.replaced}.items():
+        transport = {'broker_transport': None} if 'broker_transport' in self.differing else {}
+        for key, value in {**merged, **replaced, **transport}.items():
             conf[key] = value
             if namespace:
-                conf[namespace + key.upper()] = value  # Celery up to 5.6 needs both.
+                conf[match_case(namespace + key, namespace)] = value  # Celery up to 5.6 needs both.
+
+    def note_own_values(self, conf: Settings) -> None:
+        self.differing |= replaced_in(conf, self.in_pool)
+        if conf.broker_transport and not address_settings.fits_broker(conf.broker_transport, self._servers):
+            self.differing.add('broker_transport')
 
     def overruled_in(self, conf: Settings) -> list[str]:
         """The settings that the application has changed again."""
@@ -90,6 +120,22 @@ def _broker_options(pod: Pod, servers: Servers, books_name: str) -> dict[str, An
     return options
 
 
+def _by_other_means(pod: Pod, servers: Servers) -> dict[str, Any]:
+    """These stay in the application's settings, and Celery does not get to use them."""
+    settings = {
+        'worker_pool': pod.pool_type,
+        'worker_concurrency': pod.slots,
+        'worker_prefetch_multiplier': pod.prefetch,
+        'worker_autoscaler': None,
+        'worker_soft_shutdown_timeout': None,
+        'worker_enable_soft_shutdown_on_idle': None,
+        'beat_schedule_filename': None,
+    }
+    if servers.is_rabbitmq:
+        settings.update(control_queue_exclusive=True, control_queue_durable=False)
+    return settings
+
+
 def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
     settings = {
         'task_acks_late': pod.acks_late,
@@ -100,6 +146,9 @@ def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
         **pod.options.get('set', {}),
         # Tasks go on without the connection. Celery would cancel them, and nobody would run them again.
         'worker_cancel_long_running_tasks_on_connection_loss': False,
+        # Each of these would lower a prefetch count that has no reserve, and leave slots empty.
+        'worker_enable_prefetch_count_reduction': False,
+        'worker_eta_task_limit': None,
     }
     # A worker of the pool solo is silent while it runs a task.
     if servers.is_rabbitmq and pod.pool_type != 'solo':
@@ -108,7 +157,7 @@ def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
 
 
 def _for_broker(servers: Servers) -> dict[str, Any]:
-    settings: dict[str, Any] = {}
+    settings = address_settings.unsaid(address_settings.of_broker(servers))
     if servers.rabbitmq_trust:
         settings['broker_use_ssl'] = servers.rabbitmq_trust
     if servers.broker_sentinels and servers.sentinel_tls:
@@ -117,8 +166,9 @@ def _for_broker(servers: Servers) -> dict[str, Any]:
 
 
 def _for_results(servers: Servers) -> dict[str, Any]:
+    settings = address_settings.unsaid(address_settings.of_results(servers))
     # A task that ends while Redis restarts keeps its result, and sends the next one of its chain.
-    settings: dict[str, Any] = {'result_backend_always_retry': True}
+    settings['result_backend_always_retry'] = True
     if servers.results_sentinels:
         settings['redis_socket_timeout'] = SENTINEL_TIMEOUT_SECONDS
         if servers.sentinel_tls:

@@ -27,9 +27,11 @@ from .image_check import refuse_release
 from .intake import is_shutting_down
 from .large_values.volume import Volume
 from .lease import RENEW_SECONDS
+from .named_settings import log_notices, notices_of
 from .on_redis.intake import RedisIntake
 from .pod import Pod
 from .pod_status import clear_online_mark, log, mark_online
+from .pool_type import use_type_of_pool
 from .replacing import missing_targets, replace_all
 from .running_tasks import has_task
 from .servers import REDIS_ERRORS, Servers
@@ -74,7 +76,6 @@ def command_of(pod: Pod, words: list[str]) -> list[str]:
 
 
 def _connect_signals(parts: WorkerParts) -> None:
-    signals.import_modules.connect(parts.requeues.note_own_setting, weak=False)  # before ours take its place
     signals.import_modules.connect(parts.settings.put_into_app, weak=False)  # before the result store is made
     signals.celeryd_init.connect(parts.settings.put, weak=False)
     # These two come after the application's own settings, and before the first report.
@@ -97,12 +98,18 @@ def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> N
     try:
         routes = AppRoutes(sender.app)
         routes.show_to_inspect()
-        parts.lease.concerns = concerns_of(sender.app, parts.settings, parts.pod, routes.queue_names())
+        settings = parts.settings
+        parts.lease.concerns = concerns_of(sender, settings, parts.pod, routes.queue_names())
+        notices = notices_of(sender.app, parts.pod, settings.differing, settings.own_acks_late)
+        parts.lease.concerns = {**parts.lease.concerns, **notices}
+        log_notices(parts.lease.concerns)
     except Exception as error:
         log(f'the settings of the application could not be checked: {error!r}')
 
 
 def _prepare_worker(parts: WorkerParts, sender: WorkController, **_: object) -> None:
+    use_type_of_pool(parts.pod, sender)
+    sender.purge = False  # A pod would delete the task for which it was started.
     parts.intake.rate_limits.take_over(sender, int(sender.app.conf.worker_prefetch_multiplier or 0))
     wrap_tasks(parts, sender.app)
     send_canvases(parts, sender.app)

@@ -29,7 +29,7 @@ def watch_for_stall(intake: Intake, consumer: Consumer, schedule: Schedule, most
         try:
             before, taken = taken, sum(state.total_count.values()) + schedule.offered
             is_idle = taken == before and not intake.is_closed() and not state.reserved_requests
-            is_stalled = is_idle and not intake.rate_limits.waiting() and intake.work_waits(consumer)
+            is_stalled = is_idle and intake.work_waits(consumer)
         except (*REDIS_ERRORS, RuntimeError):  # The last: a set changed while it was read here.
             is_stalled = False
         since = (since or time.monotonic()) if is_stalled else None

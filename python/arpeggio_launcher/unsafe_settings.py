@@ -12,6 +12,7 @@ from typing import Collection
 from celery import Celery, Task
 from celery.app import trace
 from celery.backends.redis import RedisBackend
+from celery.worker.worker import WorkController
 
 from .app_settings import AppSettings
 from .pod import Pod
@@ -19,7 +20,8 @@ from .pod import Pod
 BROKERS_OF_CONNECTIONS = ('redis', 'rediss', 'sentinel', 'amqp', 'amqps', 'pyamqp', 'librabbitmq')
 
 
-def concerns_of(app: Celery, settings: AppSettings, pod: Pod, queues: set[str]) -> dict[str, list[str]]:
+def concerns_of(worker: WorkController, settings: AppSettings, pod: Pod, queues: set[str]) -> dict[str, list[str]]:
+    app = worker.app
     conf, backend = app.conf, type(app.backend)
     tasks = {name: task for name, task in app.tasks.items() if not name.startswith('celery.')}
     accepts = [str(each).rsplit('/')[-1] for each in conf.accept_content or []]
@@ -35,6 +37,7 @@ def concerns_of(app: Celery, settings: AppSettings, pod: Pod, queues: set[str]) 
         'ClientsLookElsewhere': _own_result_store(app),
         'ClientsSendElsewhere': _own_broker(app),
         'OwnStrategy': [name for name, task in tasks.items() if pod.prefetch == 1 and task.Strategy != Task.Strategy],
+        'OptionRefused': _refused_options(worker, pod),
         'PrefixDiffers': settings.other_prefixes,
         # The operator leaves out those that have a TaskQueue.
         'QueueMissing': queues,
@@ -43,6 +46,14 @@ def concerns_of(app: Celery, settings: AppSettings, pod: Pod, queues: set[str]) 
         # Workflows then use a result store of their own.
         found.update(ResultsElsewhere=[], ResultsNotJson=[], ClientsLookElsewhere=[])
     return {reason: sorted(what)[: 200 if reason == 'QueueMissing' else 5] for reason, what in found.items() if what}
+
+
+def _refused_options(worker: WorkController, pod: Pod) -> list[str]:
+    """The API server sees neither joined options, as in `-EB`, nor variables such as `CELERY_WORKER_BEAT`."""
+    given = {name: worker.options.get(name) for name in ('beat', 'purge', 'autoscale')}
+    given['exclude-queues'] = set(pod.queues) - set(worker.app.amqp.queues.consume_from)
+    given['concurrency'] = worker.concurrency != pod.slots
+    return [f'--{name}' for name, value in given.items() if value]
 
 
 def _own_broker(app: Celery) -> list[str]:

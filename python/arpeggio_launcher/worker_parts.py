@@ -58,7 +58,7 @@ class WorkerParts:
         )
         self.record = Record(servers.connect_to_results(), servers.results_prefix, pod)
         self.attempts = AttemptObserver(self.record, self.intake, pod.node_name)
-        self.requeues = Requeues(books)
+        self.requeues = Requeues(books, self.settings)
         conclusion = Conclusion(self.intake, self.attempts, self.failed_messages, self.requeues, self.work)
         self.requests = RequestHook(conclusion, guard.note_request)
         self.withdrawals = Withdrawals(books, orders)

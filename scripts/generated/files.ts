@@ -11,6 +11,7 @@ import {
 } from '#core/resources/lost-nulls.ts';
 import { buildResolvingExpression } from '#core/resources/templates/resolving-expression.ts';
 import { mutableSpecKeys } from '#core/resources/workflow.ts';
+import { buildCelerySettingsPage } from './celery-settings-page.ts';
 import { buildChartReadme } from './chart-readme.ts';
 import { buildGrafanaBoard } from './grafana-board.ts';
 import { buildLauncherValues, launcherValuesPath } from './launcher-values.ts';
@@ -32,6 +33,7 @@ export function buildGeneratedFiles(): ReadonlyMap<string, string> {
   files.set('charts/arpeggio/templates/_generated.tpl', buildChartDefinitions());
   files.set('charts/arpeggio/README.md', buildChartReadme(join(import.meta.dirname, '..', '..', 'charts', 'arpeggio')));
   files.set('docs/reference.md', buildReferencePage());
+  files.set('docs/celery-settings.md', buildCelerySettingsPage());
   files.set('docs/metrics.md', buildMetricsPage());
   files.set('charts/arpeggio/files/grafana-dashboard.json', buildGrafanaBoard());
   files.set(launcherValuesPath, buildLauncherValues());

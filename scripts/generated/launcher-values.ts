@@ -14,6 +14,7 @@ import { usualPriorityLists } from '#core/celery/queue-key.ts';
 import { MOST_DEATHS } from '#core/celery/redelivery.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { copyField } from '#core/celery/result-copy.ts';
+import { appSettings, replacedBy } from '#core/celery/settings/app-settings.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import * as message from '#core/celery/task-message.ts';
 import { booksPrefix } from '#core/connection/amqp-broker.ts';
@@ -42,6 +43,10 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     DESCRIBE_OPTION: descriptionTerms.option,
     DESCRIPTION_BEGUN: descriptionTerms.begun,
     DESCRIPTION_MARK: descriptionTerms.mark,
+  },
+  'The verdicts on the settings of an app (core/celery/settings/app-settings.ts)': {
+    KNOWN_SETTINGS: appSettings.flatMap(({ names }) => names),
+    REPLACED_SETTINGS: Object.fromEntries(replacedBy),
   },
   'Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.': {
     RABBITMQ_BOOKS_PREFIX: booksPrefix('', { vhost: '{vhost}' }),

@@ -40,6 +40,7 @@ describe('a container of a Celery pool', () => {
         ResultsIgnored: ['shop.add', 'shop.pay'],
         ResultsNotJson: ['pickle'],
         JsonRefused: ['pickle'],
+        SettingsReplaced: ['broker_url', 'result_backend'],
       },
     },
     {
@@ -53,6 +54,7 @@ describe('a container of a Celery pool', () => {
       concerns: {
         ...{ ClientsLookElsewhere: ['rpc'], ClientsSendElsewhere: ['sqs://'], SettingOverruled: ['task_acks_late'] },
         ...{ PrefixDiffers: ['own: (keyPrefix)'], QueueMissing: ['celery', 'feeds', 'money'] },
+        SettingsReplaced: ['broker_transport_options.global_keyprefix', 'broker_url', 'result_backend'],
       },
     },
   ])('tells which settings of its app would lose or hide work: $release', async (row) => {

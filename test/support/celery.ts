@@ -33,6 +33,8 @@ const releases = {
 
 export type CeleryRelease = keyof typeof releases;
 
+export const testedReleases = Object.keys(releases) as readonly CeleryRelease[];
+
 export type CeleryOptions = {
   readonly release?: CeleryRelease;
   /** The packages of an app that brings its own, with Celery among them. They replace `release`. */

@@ -8,11 +8,13 @@ from __future__ import annotations
 
 import contextlib
 
-from celery import Celery, Task
+from celery import Task
 from celery.exceptions import Reject, WorkerLostError
 from celery.worker.request import Request
 
+from ..app_settings import AppSettings
 from ..books_of_held_messages import Books
+from ..named_settings import is_late_in_app
 from ..servers import REDIS_ERRORS
 from ..shared_with_operator import MOST_DEATHS, ON_LOST_HEADER
 
@@ -24,19 +26,12 @@ MOST_REJECTIONS = 20
 
 
 class Requeues:
-    def __init__(self, books: Books) -> None:
+    def __init__(self, books: Books, settings: AppSettings) -> None:
         self._books = books
-        self._is_app_late: bool | None = None
-
-    def note_own_setting(self, sender: Celery, **_: object) -> None:
-        if self._is_app_late is None:
-            self._is_app_late = bool(sender.conf.task_acks_late)
+        self._settings = settings
 
     def is_late(self, task: Task) -> bool:
-        """Whether the application itself asks for late acknowledgement of this task."""
-        classes = type(task).__mro__
-        is_own = any('acks_late' in vars(owner) for owner in (task, *classes[: classes.index(Task)]))
-        return bool(task.acks_late if is_own else self._is_app_late)
+        return is_late_in_app(task, self._settings.own_acks_late)
 
     def runs_if_last(self, request: Request, error: BaseException | None) -> int | None:
         """Counts this run. None if the task may run again."""

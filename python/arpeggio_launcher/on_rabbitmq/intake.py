@@ -112,7 +112,7 @@ class RabbitIntake(Intake):
 
     def work_waits(self, consumer: Consumer) -> bool:
         """Asks RabbitMQ only after a lost connection: until the next task it is not sure that the worker listens."""
-        if not consumer.restart_count:
+        if not consumer.restart_count or self.rate_limits.waiting():
             return False
         try:
             with consumer.app.connection_for_read() as connection:

@@ -28,6 +28,7 @@ const shop: AppDescription = {
   hasSchedule: false,
   beatScheduler: null,
   hasDjangoBeat: false,
+  settings: {},
   gpuModules: [],
   needsHome: false,
   virtualenvPython: null,
@@ -159,4 +160,14 @@ test.each([true, false])('only a pod without the ENTRYPOINT learns where the bro
   const start = { python: ['python'], usesEntrypoint, namespaceChoosesUser: false };
   const pod = buildAskingPod(optionsOf({}), start, { name: 'ask' });
   expect(JSON.stringify(pod).includes('secretKeyRef')).toBe(!usesEntrypoint);
+});
+
+test('settings that a pool replaces or does not know are named, and so is a newer Celery', () => {
+  expect(printed({}).text).not.toContain('NOTE');
+  const settings = { SettingsReplaced: ['worker_pool'], SettingsUnknown: ['task_ack'], CeleryUntested: ['6.0.1'] };
+  expect(printed({ settings }).text.match(/^# NOTE: .*/gm)).toEqual([
+    expect.stringContaining('Celery 6.0.1 is newer'),
+    expect.stringContaining('not known what task_ack'),
+    '# NOTE: the pool replaces settings of the app: worker_pool by celery.pool.',
+  ]);
 });

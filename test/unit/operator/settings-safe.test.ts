@@ -17,6 +17,35 @@ test.each([
       ) as string,
     },
   },
+  {
+    why: 'settings are only replaced',
+    concerns: { SettingsReplaced: ['broker_url', 'broker_vhost', 'worker_concurrency', 'of_a_newer_launcher'] },
+    want: {
+      status: 'True',
+      reason: 'SettingsReplaced',
+      message:
+        'the pool replaces settings of the app: broker_url and broker_vhost by broker of the connection, worker_concurrency by spec.concurrency, of_a_newer_launcher by its own value',
+    },
+  },
+  {
+    why: 'a key may be one of the app itself',
+    concerns: { SettingsReplaced: ['worker_pool'], SettingsUnknown: ['beat_dburi'] },
+    want: {
+      status: 'True',
+      reason: 'SettingsUnknown',
+      message: expect.stringMatching(/beat_dburi.*worker_pool/) as string,
+    },
+  },
+  {
+    why: 'its Celery is newer than the tested ones',
+    concerns: { CeleryUntested: ['6.0.1'] },
+    want: { status: 'Unknown', reason: 'CeleryUntested', message: expect.stringContaining('6.0.1 is newer') as string },
+  },
+  {
+    why: 'one setting is unsafe and another is replaced',
+    concerns: { SettingsReplaced: ['worker_pool'], OptionRefused: ['--beat'] },
+    want: { status: 'False', reason: 'OptionRefused', message: expect.stringMatching(/--beat.*worker_pool/) as string },
+  },
 ])('the settings of a Celery app, when $why', ({ concerns, want }) => {
   const verdict = judgeSettingsSafe(concerns);
   if (want === undefined) expect(verdict).toBeUndefined();

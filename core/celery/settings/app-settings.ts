@@ -1,0 +1,156 @@
+import { transportOptions } from './transport-options.ts';
+import { replaced, works, type SettingVerdict } from './verdict.ts';
+
+const unlessKept = 'Unless the app [keeps its result store](pools.md#what-the-app-keeps).';
+
+/** `python/arpeggio_launcher/app_settings.py` has the values. A test compares its names with these. */
+const replacedSettings: readonly SettingVerdict[] = [
+  replaced(
+    'broker_url broker_read_url broker_write_url broker_host broker_port broker_user broker_password broker_vhost',
+    'broker of the connection',
+  ),
+  replaced('broker_transport', 'broker of the connection', "A subclass of kombu's transport for that broker stays."),
+  replaced('broker_use_ssl', 'the scheme and ca.crt of the connection'),
+  replaced(
+    'result_backend redis_host redis_port redis_db redis_username redis_password',
+    'results of the connection',
+    unlessKept,
+  ),
+  replaced('redis_backend_use_ssl', 'the scheme and ca.crt of the connection', unlessKept),
+  replaced('result_backend_always_retry', 'True', `A result outlasts a restart of Redis. ${unlessKept}`),
+  replaced('redis_socket_timeout', '15 seconds', 'Only behind Sentinels.'),
+  replaced(
+    'broker_connection_retry_on_startup broker_connection_max_retries',
+    'retries without end',
+    'A new container would only wait for the same broker.',
+  ),
+  replaced('broker_heartbeat', '30 seconds', 'With RabbitMQ, except in the pool `solo`.'),
+  replaced('control_queue_exclusive control_queue_durable', 'an exclusive, transient queue', 'With RabbitMQ.'),
+  replaced(
+    'task_acks_late',
+    'spec.acks',
+    'By default a task whose pod dies runs again. With `acks: Early` it is lost. `acks_late` of a single task stays.',
+  ),
+  replaced(
+    'task_publish_retry_policy',
+    'retries until the broker is back',
+    'A call with its own `retry_policy` [keeps it](guarantees.md#while-the-broker-is-away).',
+  ),
+  replaced('worker_concurrency', 'spec.concurrency'),
+  replaced('worker_autoscaler', 'spec.autoscaling', 'It changes the number of pods.'),
+  replaced(
+    'worker_pool',
+    'celery.pool',
+    'With `celery.pool: prefork` two kinds stay, and are named as unknown: a class of your own, and gevent or eventlet in an app that patches Python itself.',
+  ),
+  replaced(
+    'worker_prefetch_multiplier',
+    'spec.prefetch',
+    'It still says how many tasks may wait for their `rate_limit` in a worker.',
+  ),
+  replaced(
+    'worker_enable_prefetch_count_reduction',
+    'False',
+    'The worker counts its free slots itself, also after a lost connection.',
+  ),
+  replaced('worker_eta_task_limit', 'None', 'Tasks with an eta [wait in Redis](countdowns.md), not in the worker.'),
+  replaced(
+    'worker_cancel_long_running_tasks_on_connection_loss',
+    'False',
+    'A task goes on without the connection, and runs once.',
+  ),
+  replaced(
+    'worker_soft_shutdown_timeout worker_enable_soft_shutdown_on_idle',
+    'spec.drainTimeout',
+    'A pod that stops first finishes its tasks. `REMAP_SIGTERM` is off.',
+  ),
+  replaced('beat_schedule_filename', 'a record in Redis', 'So each due entry is [sent once](beat.md).'),
+];
+
+const withNotes: readonly SettingVerdict[] = [
+  works(
+    'task_acks_on_failure_or_timeout task_acks_on_failure task_acks_on_timeout task_reject_on_worker_lost',
+    'They run a task again only if the app itself asks for late acknowledgement, and then [not for ever](guarantees.md#how-a-task-ends-in-a-celery-pool). Otherwise `SettingsSafe` is `SettingsDormant`.',
+  ),
+  works(
+    'task_default_rate_limit worker_disable_rate_limits',
+    'A task that waits for its `rate_limit` takes no slot. A worker takes other tasks until `concurrency` × `worker_prefetch_multiplier` wait.',
+  ),
+  works('accept_content result_serializer', 'Workflows need `json`.'),
+  works(
+    'security_key security_key_password security_certificate security_cert_store security_digest',
+    'The operator signs nothing, so an app that accepts only signed messages runs no Workflows.',
+  ),
+  works(
+    'task_ignore_result',
+    'Before Celery 5.6, a Workflow fails at a task that stores no result (`ResultsIgnored`).',
+  ),
+  works(
+    'result_expires result_failure_expires',
+    'For what workers store. What the operator stores, such as the end of a sent canvas, [stays a day](limits.md#how-long-things-are-kept).',
+  ),
+  works(
+    'worker_enable_remote_control control_exchange',
+    'The operator ends the running tasks of a cancelled Workflow through the exchange `celery`. Without it they run to their end.',
+  ),
+  works('worker_max_tasks_per_child worker_max_memory_per_child', 'The fields of the pool win, as the options do.'),
+  works('worker_direct', 'The queue has the name of the pod, so nobody serves it when that pod is gone.'),
+  works('worker_state_db', 'The file goes with the pod, unless it is on a volume.'),
+  works('beat_scheduler', "A pool's beat [refuses RedBeat](beat.md)."),
+  works(
+    `cache_backend cache_backend_options result_exchange result_exchange_type result_persistent database_url
+    database_engine_options database_engine_callback database_short_lived_sessions database_table_schemas
+    database_table_names database_create_tables_at_setup arangodb_backend_settings couchbase_backend_settings
+    mongodb_backend_settings dynamodb_endpoint_url azureblockblob_container_name azureblockblob_base_path
+    azureblockblob_retry_initial_backoff_sec azureblockblob_retry_increment_base azureblockblob_retry_max_attempts
+    azureblockblob_connection_timeout azureblockblob_read_timeout cassandra_servers cassandra_port cassandra_keyspace
+    cassandra_table cassandra_entry_ttl cassandra_read_consistency cassandra_write_consistency cassandra_auth_provider
+    cassandra_auth_kwargs cassandra_options cassandra_bundle_path cassandra_secure_bundle_path
+    cosmosdbsql_database_name cosmosdbsql_collection_name cosmosdbsql_consistency_level cosmosdbsql_max_retry_attempts
+    cosmosdbsql_max_retry_wait_time elasticsearch_retry_on_timeout elasticsearch_max_retries elasticsearch_timeout
+    elasticsearch_save_meta_as_text gcs_bucket gcs_project gcs_base_path gcs_ttl gcs_threadpool_maxsize
+    firestore_project s3_access_key_id s3_secret_access_key s3_bucket s3_base_path s3_endpoint_url s3_region`,
+    'For other result stores than Redis, in an app that [keeps its own](pools.md#what-the-app-keeps).',
+  ),
+];
+
+const plain: readonly SettingVerdict[] = [
+  works('enable_utc timezone imports include override_backends'),
+  works(`beat_schedule beat_max_loop_interval beat_sync_every beat_cron_starting_deadline beat_enable_remote_control
+    beat_remote_control_max_tick_age`),
+  works(`broker_transport_options broker_connection_timeout broker_connection_retry broker_channel_error_retry
+    broker_failover_strategy broker_heartbeat_checkrate broker_login_method broker_native_delayed_delivery_queue_type
+    broker_pool_limit broker_pool_acquire_timeout`),
+  works(`control_queue_ttl control_queue_expires event_exchange event_serializer event_queue_prefix event_queue_ttl
+    event_queue_expires event_queue_exclusive event_queue_durable`),
+  works(`redis_max_connections redis_socket_connect_timeout redis_retry_on_timeout redis_socket_keepalive
+    redis_client_name redis_backend_health_check_interval redis_backend_credential_provider`),
+  works(`result_accept_content result_cache_max result_compression result_extended result_chord_expires
+    result_chord_retry_interval result_chord_join_timeout result_backend_transport_options result_backend_thread_safe
+    result_backend_max_retries result_backend_base_sleep_between_retries_ms result_backend_max_sleep_between_retries_ms`),
+  works(`task_queues task_routes task_default_queue task_default_queue_type task_default_exchange
+    task_default_exchange_type task_default_routing_key task_default_delivery_mode task_default_priority
+    task_queue_max_priority task_inherit_parent_priority task_create_missing_queues task_create_missing_queue_type
+    task_create_missing_queue_exchange_type task_protocol task_serializer task_compression task_publish_retry
+    task_send_sent_event task_annotations task_time_limit task_soft_time_limit task_track_started
+    task_retry_on_worker_lost task_store_errors_even_if_ignored task_allow_error_cb_on_chord_header
+    task_remote_tracebacks task_repr_maxlevels task_always_eager task_eager_propagates task_store_eager_result`),
+  works(`worker_pool_start_method worker_pool_putlocks worker_pool_restarts worker_proc_alive_timeout worker_lost_wait
+    worker_disable_prefetch worker_deduplicate_successful_tasks worker_detect_quorum_queues worker_send_task_events
+    worker_agent worker_consumer worker_timer worker_timer_precision worker_hijack_root_logger worker_log_color
+    worker_log_format worker_log_datefmt worker_task_log_format worker_task_log_datefmt worker_redirect_stdouts
+    worker_redirect_stdouts_level`),
+];
+
+/** What a pool does with each setting of the tested releases of Celery, under its present name. */
+export const appSettings: readonly SettingVerdict[] = [
+  ...replacedSettings,
+  ...withNotes,
+  ...plain,
+  ...transportOptions,
+];
+
+/** For each setting that a pool replaces, by what. */
+export const replacedBy: ReadonlyMap<string, string> = new Map(
+  appSettings.flatMap((row) => (row.verdict === 'Replaced' ? row.names.map((name) => [name, row.by] as const) : [])),
+);

@@ -1,0 +1,34 @@
+import { celeryReleases } from '../launcher-terms.ts';
+import { replacedBy } from './app-settings.ts';
+
+/**
+ * What a pool's condition and `kubectl arpeggio init` say about the names that the launcher has found
+ * (`python/arpeggio_launcher/named_settings.py`). Values are never told: they may hold passwords.
+ */
+const sentences = {
+  CeleryUntested: (releases) =>
+    `Celery ${releases.join(', ')} is newer than ${celeryReleases.newest}, the last release with which pools are tested: try your tasks, upgrade Arpeggio, or install Celery ${celeryReleases.newest}`,
+  SettingsDormant: (names) =>
+    `the late acknowledgement of the pool would wake ${names.join(', ')}, but a task that times out or loses its process runs once, as on the app's own workers: to let it run again, set task_acks_late = True`,
+  SettingsUnknown: (names) =>
+    `it is not known what ${names.join(', ')} of the app would do in a pool, which changes none of them: if they are meant for Celery, check the spelling`,
+  SettingsReplaced: (names) => `the pool replaces settings of the app: ${replacements(names)}`,
+} as const satisfies Record<string, (names: readonly string[]) => string>;
+
+export type Notice = keyof typeof sentences;
+
+/** `found` has the names by reason. The most important notice comes first. */
+export function noticesOf(
+  found: Readonly<Record<string, readonly string[]>>,
+): readonly { readonly reason: Notice; readonly sentence: string }[] {
+  return (Object.keys(sentences) as Notice[]).flatMap((reason) => {
+    const names = found[reason] ?? [];
+    return names.length === 0 ? [] : [{ reason, sentence: sentences[reason](names) }];
+  });
+}
+
+/** A newer launcher may name a setting that this table lacks. */
+function replacements(names: readonly string[]): string {
+  const groups = Map.groupBy(names, (name) => replacedBy.get(name) ?? 'its own value');
+  return [...groups].map(([by, group]) => `${group.join(' and ')} by ${by}`).join(', ');
+}

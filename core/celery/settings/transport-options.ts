@@ -1,0 +1,44 @@
+import { replaced, works, type SettingVerdict } from './verdict.ts';
+
+const within =
+  (setting: string) =>
+  (row: SettingVerdict): SettingVerdict => ({ ...row, names: row.names.map((key) => `${setting}.${key}`) });
+
+const ofBroker: readonly SettingVerdict[] = [
+  replaced(
+    'visibility_timeout',
+    'ten years',
+    'With Redis. A long task is not sent twice, and the operator [returns the tasks of a dead worker](workers.md#when-a-worker-dies).',
+  ),
+  replaced('ack_emulation unacked_key unacked_index_key unacked_mutex_key', 'a record of messages for each pod'),
+  replaced('global_keyprefix', 'keyPrefix of the connection', 'If they differ, `SettingsSafe` is `PrefixDiffers`.'),
+  replaced(
+    'sep priority_steps',
+    'prioritySeparator and prioritySteps of the connection',
+    'Only if the connection [has them](own-celery-workers.md#priorities).',
+  ),
+  replaced('master_name sentinel_kwargs', 'the Sentinels of the connection'),
+  replaced('socket_timeout', '15 seconds', 'Only behind Sentinels.'),
+  replaced('fanout_prefix', 'the number of the database', 'Only behind Sentinels.'),
+  replaced('confirm_publish', 'True', 'With RabbitMQ.'),
+  works(
+    'polling_interval unacked_mutex_expire unacked_restore_limit unacked_restore_interval unacked_restore_throttle',
+    'They change nothing: the worker hears of a message at once, and the operator returns messages.',
+  ),
+  works(`queue_order_strategy fanout_patterns body_encoding deadletter_queue client_name max_connections
+    health_check_interval retry_on_timeout socket_connect_timeout socket_keepalive socket_keepalive_options
+    min_other_sentinels max_retries interval_start interval_step interval_max connect_retries_timeout errback callback
+    client_properties confirm_timeout read_timeout write_timeout socket_settings channel_max frame_max locale`),
+];
+
+const ofResults: readonly SettingVerdict[] = [
+  replaced('global_keyprefix', 'resultKeyPrefix of the connection', 'As `result_backend`.'),
+  replaced('master_name sentinel_kwargs', 'the Sentinels of the connection', 'As `result_backend`.'),
+  works('retry_policy result_chord_ordered additional_connection_errors min_other_sentinels visibility_timeout'),
+];
+
+/** The keys that kombu and Celery read with Redis and RabbitMQ. */
+export const transportOptions: readonly SettingVerdict[] = [
+  ...ofBroker.map(within('broker_transport_options')),
+  ...ofResults.map(within('result_backend_transport_options')),
+];

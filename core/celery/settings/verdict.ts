@@ -1,0 +1,29 @@
+/** What a pool does with some settings of a Celery app, or with one option of its worker. */
+export type SettingVerdict = {
+  /** A key of a dictionary follows the name of its setting, after a dot. */
+  readonly names: readonly string[];
+  /** Sentences for the manual, in Markdown. */
+  readonly note?: string;
+} & (
+  | { readonly verdict: 'Works' }
+  /** `by` ends the sentence "The pool replaces it by". Conditions and logs show it, so it has no Markdown. */
+  | { readonly verdict: 'Replaced'; readonly by: string }
+  | { readonly verdict: 'Refused'; readonly wayOut: string }
+);
+
+/** `names` are separated by white space, here and below. */
+export function works(names: string, note?: string): SettingVerdict {
+  return { names: wordsOf(names), verdict: 'Works', ...(note === undefined ? {} : { note }) };
+}
+
+export function replaced(names: string, by: string, note?: string): SettingVerdict {
+  return { names: wordsOf(names), verdict: 'Replaced', by, ...(note === undefined ? {} : { note }) };
+}
+
+export function refused(names: string, wayOut: string): SettingVerdict {
+  return { names: wordsOf(names), verdict: 'Refused', wayOut };
+}
+
+function wordsOf(text: string): readonly string[] {
+  return text.trim().split(/\s+/);
+}

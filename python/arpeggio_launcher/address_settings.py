@@ -1,0 +1,68 @@
+"""The settings that Celery mixes into the URL of a server. With them a worker would go elsewhere than its operator."""
+
+from __future__ import annotations
+
+from typing import Any
+from urllib.parse import unquote, urlsplit
+
+from kombu.transport import TRANSPORT_ALIASES, get_transport_cls
+
+from .servers import Servers
+
+URL_SETTINGS = ('broker_url', 'broker_read_url', 'broker_write_url', 'result_backend')
+BROKER_PARTS = ('broker_host', 'broker_port', 'broker_user', 'broker_password', 'broker_vhost')
+RESULTS_PARTS = ('redis_host', 'redis_port', 'redis_username', 'redis_password', 'redis_db')
+# Stands for the connection's way of checking a certificate, which no value of the app equals.
+OF_CONNECTION = object()
+
+
+def of_broker(servers: Servers) -> dict[str, Any]:
+    """What the connection says in place of each setting. None where it says nothing."""
+    url = servers.broker_url
+    urls = {name: url for name in URL_SETTINGS if name.startswith('broker')}
+    return {**urls, **dict(zip(BROKER_PARTS, _parts_of(url))), 'broker_use_ssl': _tls_of(url, servers)}
+
+
+def of_results(servers: Servers) -> dict[str, Any]:
+    url = servers.results_url
+    parts = dict(zip(RESULTS_PARTS, _parts_of(url)))
+    return {'result_backend': url, **parts, 'redis_backend_use_ssl': _tls_of(url, servers)}
+
+
+def unsaid(of_server: dict[str, Any]) -> dict[str, Any]:
+    """The settings to clear. Where the URL has a part it wins, and the app may use its own value for something else."""
+    return {name: None for name, value in of_server.items() if value is None}
+
+
+def is_same_address(own: object, ours: str) -> bool:
+    """An address on localhost is one for the machine of a developer: nobody expects a pod to use it."""
+    first = own[0] if isinstance(own, (list, tuple)) and own else own
+    try:
+        host, port, _, _, path = _parts_of(str(first))
+    except ValueError:
+        return False
+    our_host, our_port, _, _, our_path = _parts_of(ours)
+    is_same_port = port == our_port or {port, our_port} <= {None, 6379, 5672, 5671}
+    is_same_path = path == our_path or {path, our_path} <= {None, '0', '/'}
+    return host in ('localhost', '127.0.0.1') or (host == our_host and is_same_port and is_same_path)
+
+
+def fits_broker(transport: object, servers: Servers) -> bool:
+    """Whether `broker_transport` is the class that the connection needs, or one that the app has derived from it."""
+    try:
+        own, needed = get_transport_cls(transport), get_transport_cls(urlsplit(servers.broker_url).scheme)
+        return own is needed or (transport not in TRANSPORT_ALIASES and issubclass(own, needed))
+    except Exception:  # It names nothing that this image has.
+        return False
+
+
+def _parts_of(url: str) -> tuple[Any, ...]:
+    place = urlsplit(url.split(';')[0])
+    user, password, path = (unquote(each or '') or None for each in (place.username, place.password, place.path[1:]))
+    return place.hostname, place.port, user, password, path
+
+
+def _tls_of(url: str, servers: Servers) -> object:
+    scheme = urlsplit(url).scheme
+    has_tls = scheme in ('rediss', 'amqps') or (scheme == 'sentinel' and servers.sentinel_tls)
+    return OF_CONNECTION if has_tls else None

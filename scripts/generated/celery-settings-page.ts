@@ -1,0 +1,59 @@
+import { celeryReleases } from '#core/celery/launcher-terms.ts';
+import { appSettings } from '#core/celery/settings/app-settings.ts';
+import type { SettingVerdict } from '#core/celery/settings/verdict.ts';
+import { workerOptions } from '#core/celery/settings/worker-options.ts';
+import { buildTable } from './markdown-table.ts';
+
+const head = `<!-- Made by npm run generate from core/celery/settings; do not edit. -->
+
+# Celery's settings in a pool
+
+What a [Celery pool](pools.md#celery-pools) does with each setting of Celery ${celeryReleases.oldest} to ${celeryReleases.newest}, and with each option of \`celery worker\`. The same holds
+under a setting's old name (\`CELERY_ACKS_LATE\`), with Django's prefix (\`CELERY_TASK_ACKS_LATE\`), and after \`--\` in \`celery.args\`.
+
+The pool's condition [\`SettingsSafe\`](troubleshooting.md#a-workerpool), the log of its pods and \`kubectl arpeggio init\` name what concerns your app. They show no values.
+
+- **Replaced settings**, unless the app has Celery's default, the pool's value or an address on \`localhost\`. \`task_acks_late = False\` is named if the app writes it.
+- **Unknown settings**: those that look like Celery's and are not on this page. They stay as they are.
+- **A release of Celery after ${celeryReleases.newest}.** The pool runs it if it has all that the launcher needs.
+
+None of the three makes the condition \`False\`. No setting keeps a pool from running.`;
+
+/** docs/celery-settings.md */
+export function buildCelerySettingsPage(): string {
+  const refusals = workerOptions.flatMap((row) => (row.verdict === 'Refused' ? [[namesOf(row), row.wayOut]] : []));
+  const parts = [
+    head,
+    '## Settings that a pool replaces',
+    replacedTable('Setting', appSettings),
+    '## Settings that work as in Celery',
+    ...working('Setting', appSettings),
+    '## Options of the worker',
+    'Write options into `celery.args`. The API server refuses these:',
+    buildTable(['Option', 'Instead'], refusals),
+    'If one reaches the worker in another way, as in `-EB` or `CELERY_WORKER_BEAT`, `SettingsSafe` is `OptionRefused`. No queue is purged.',
+    replacedTable('Option', workerOptions),
+    'The others work as in Celery:',
+    ...working('Option', workerOptions),
+  ];
+  return `${parts.join('\n\n')}\n`;
+}
+
+function replacedTable(title: string, rows: readonly SettingVerdict[]): string {
+  const cells = rows.flatMap((row) => (row.verdict === 'Replaced' ? [[namesOf(row), row.by, row.note ?? '']] : []));
+  return buildTable([title, 'Replaced by', 'Note'], cells);
+}
+
+function working(title: string, rows: readonly SettingVerdict[]): readonly string[] {
+  const all = rows.filter(({ verdict }) => verdict === 'Works');
+  const noted = all.flatMap((row) => (row.note === undefined ? [] : [[namesOf(row), row.note]]));
+  const plain = all.filter(({ note }) => note === undefined).map((row) => `- ${namesOf(row)}`);
+  return [buildTable([title, 'Mind'], noted), plain.join('\n')];
+}
+
+/** The keys of one dictionary name it once. */
+function namesOf({ names }: SettingVerdict): string {
+  const [setting, key] = (names[0] ?? '').split('.');
+  const list = names.map((name) => `\`${name.split('.').at(-1)}\``).join(', ');
+  return key === undefined ? list : `in \`${setting}\`: ${list}`;
+}
