@@ -85,3 +85,6 @@ export const unknownSinceHeader = 'arpeggio_unknown_since';
  * `[count, "2027-01-31T08:00:00.000Z"]`.
  */
 export const sentAgainHeader = 'arpeggio_sent_again';
+
+/** Differs with each attempt of a beat to send one message to RabbitMQ. It stays when the message returns to its queue. */
+export const beatSendingHeader = 'arpeggio_beat_copy';

@@ -86,14 +86,9 @@ export class BrokerKeys {
     return `${this.#prefix}arp:back`;
   }
 
-  /** With RabbitMQ: the attempts whose retry is sent, by the second at which that was. */
-  get retried(): string {
-    return `${this.#prefix}arp:retried`;
-  }
-
-  /** With RabbitMQ: the tag of each message that a worker has, by its attempt (`attemptKey`). */
-  get attempts(): string {
-    return `${this.#prefix}arp:attempts`;
+  /** With RabbitMQ: who has a call, or that its task is over (`rabbitmq/held-messages/calls.lua`). */
+  call(name: string): string {
+    return `${this.#prefix}arp:call:${name}`;
   }
 
   /** With RabbitMQ: how a queue is to be made, by its name; absent for one without wishes. */

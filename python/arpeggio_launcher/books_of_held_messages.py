@@ -2,7 +2,7 @@
 
 The name of the books is in a list before the worker takes its first message. So the operator can return exactly what a
 vanished pod had (`io/brokers/redis/celery-books.ts`). With Redis as broker, `on_redis/held_messages.py` writes the
-entries, and `app_settings.py` gives kombu these keys. With RabbitMQ, `on_rabbitmq/held_messages.py` writes them.
+entries, and `app_settings.py` gives kombu these keys. With RabbitMQ, `on_rabbitmq/message_books.py` writes them.
 """
 
 from __future__ import annotations
@@ -48,9 +48,6 @@ class Books:
         self.enlisting = (prefix + shared.BOOKS_KEY, self.name, about)
         self._counter = (prefix + shared.STARTS_KEY + pod.uid, start)
         self._forget = client.register_script(FORGET)
-
-    def add(self, pipe: Pipeline, tag: str, entry: str | bytes) -> None:
-        pipe.hset(self.messages_key, tag, entry).zadd(self.index_key, {tag: time.time()})
 
     def remove(self, pipe: Pipeline, tag: str) -> None:
         pipe.hdel(self.messages_key, tag).zrem(self.index_key, tag)

@@ -55,6 +55,9 @@ class Intake(ABC):
         consumer._maximum_prefetch_restored = True
         return closed
 
+    def end(self) -> None:  # noqa: B027
+        """The worker has stopped, and its books are about to be closed."""
+
     @abstractmethod
     def give_up(self, request: Request) -> None:
         """Lets any worker run the message of a task that had not begun when the connection ended."""

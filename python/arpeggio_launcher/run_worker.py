@@ -65,6 +65,7 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
         clear_online_mark()
         parts.record.write()
         parts.lease.end()
+        parts.intake.end()
         books.close()
 
 

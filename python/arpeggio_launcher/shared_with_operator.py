@@ -81,7 +81,6 @@ TAG_START = "arp:"
 WITHDRAWN_KEY = "arp:marked"
 DEATHS_KEY = "arp:deaths"
 DEAD_LETTERS_KEY = "arp:dead:"
-LOST_KEY = "arp:lost:"
 BEAT_KEY = "arp:beat:"
 SEND_AGAIN_KEY = "arp:back"
 QUEUE_RULES_KEY = "arp:traffic"
@@ -111,6 +110,8 @@ MOST_DEATHS_HEADER = "arpeggio_most_deaths"
 SUSPECT_HEADER = "arpeggio_suspect"
 SENT_AGAIN_HEADER = "arpeggio_sent_again"
 SENT_ANEW_HEADER = "arpeggio_sent_anew"
+BEAT_SENDING_HEADER = "arpeggio_beat_copy"
+TELLING_HEADERS = ["task","parent_id","replaced_task_nesting","eta"]
 
 # Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.
 VALUES_ABOVE_HEADER = "arpeggio_values_above"
@@ -228,7 +229,7 @@ redis.call('EXPIRE', bytesKey, 86400)
 """
 
 # The scripts that both runtimes call (scripts/generated/lua-scripts.ts)
-QUEUE_RULES_LUA = r"""
+TAKE_FROM_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250
 local CHECKED_PLACES = 200
 local RULES_KEPT_SECONDS = 7 * 86400
@@ -291,6 +292,505 @@ local function noteStarts(key, queue, time, book, tags)
     redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
+local book, index = KEYS[1], KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local prefix = worker.prefix
+local RELEASED = '!'
+local HELD_SECONDS = '604800'
+local time
+local function serverTime()
+  time = time or redis.call('TIME')
+  return time
+end
+local function now() return request.now or serverTime()[1] end
+local function keyOf(message)
+  message.key = message.key or prefix .. 'arp:call:' .. message.call
+  return message.key
+end
+local function stateIn(text)
+  if not text then return {} end
+  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+end
+local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.book == book end
+local function keeperOf(state)
+  if not state.isHeld then return nil end
+  if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+  return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+end
+local older = {}
+if worker.olderFormat == 'Attempts' then
+  local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
+  local function namesOf(message)
+    if not message.attempt then
+      local id, retries = string.match(message.call, '^(.*)%.([^.]*)#')
+      message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id .. '#'
+    end
+    return message.attempt, message.ofNewer
+  end
+  older.notes = retried
+  function older.verdictOf(message)
+    local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
+    return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+  end
+  function older.isOver(message)
+    local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
+    return at and at ~= ofNewer
+  end
+  function older.callAnew(message, isPlain)
+    if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
+  end
+  function older.noteHeld(message)
+    local attempt, ofNewer = namesOf(message)
+    redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
+  end
+  function older.noteFinished(message, hasRun)
+    local attempt, ofNewer = namesOf(message)
+    if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
+    if message.overSeconds < RETRIED_SECONDS then return end
+    local second = serverTime()[1]
+    redis.call('ZADD', retried, second, attempt, second, ofNewer)
+    redis.call('ZREMRANGEBYSCORE', retried, 0, second - RETRIED_SECONDS)
+    redis.call('EXPIRE', retried, RETRIED_SECONDS)
+  end
+else
+  local done = prefix .. 'arp:done'
+  function older.verdictOf(message)
+    if not message.isAgain then return nil end
+    for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+      local other = prefix .. 'unacked:' .. name
+      local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      if count > 0 then return 'Held' end
+    end
+  end
+  function older.isOver(message)
+    if not message.isAgain then return false end
+    local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
+    local function has(at) return (tonumber(times[at]) or 0) > request.now end
+    return has(1) or (has(2) and not has(3))
+  end
+  function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
+  function older.noteHeld(message)
+    if message.isAgain then older.callAnew(message) end
+  end
+  function older.noteFinished(message)
+    if message.overSeconds == 0 then return end
+    local untilTime = string.format('%d', request.now + message.overSeconds + 1)
+    if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
+    redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
+  end
+end
+local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
+  .. '\n' .. book .. '\n'
+local function noteHeld(message)
+  redis.call('SET', keyOf(message), heldHere .. message.tag, 'EX', HELD_SECONDS)
+  older.noteHeld(message)
+end
+local COPIES_SECONDS = 600
+local SENDING_SECONDS = 86400
+local rules, marks, rest = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
+local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. message.call end
+local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
+local function isPlain(message)
+  if message.isAgain or message.sending then return false end
+  local key = keyOf(message)
+  local result = worker.resultIsLast and worker.results .. message.id or key
+  return redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key) == 0
+end
+local function isSecondSending(message)
+  if not message.sending then return false end
+  local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(message.call, '^(.*)#')
+  return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
+end
+local function hasFinalResult(message, state)
+  if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
+  local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+  return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
+end
+local function refusalOfCopy(message, state, keeper)
+  if keeper == 'RabbitMQ' then
+    if not says(state, 'isAwaited') then
+      redis.call('SET', keyOf(message), 'Held' .. state.ways .. ' isAwaited\n' .. state.book .. '\n' .. state.tag, 'KEEPTTL')
+    end
+    return {verdict = 'Held'}
+  end
+  if keeper then return {verdict = 'Copy'} end
+  local ofOlder = older.verdictOf(message)
+  if ofOlder then return {verdict = ofOlder} end
+  if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
+    redis.call('DEL', lossKeyOf(message))
+    return {verdict = 'Ended'}
+  end
+  local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
+  if headers then return {verdict = 'Lost', headers = headers} end
+end
+local function refusalOfFirst(message, state, keeper)
+  local ofOlder = older.verdictOf(message)
+  if ofOlder or (keeper and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
+  local copies = tonumber(redis.call('GET', copiesKeyOf(message)) or 0)
+  local mayBeOvertaken = copies > (message.knownCopies or 0)
+    or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
+  if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
+  if state.over then redis.call('DEL', keyOf(message)) end
+  older.callAnew(message)
+end
+local function refusalOfQueue(queue)
+  if redis.call('EXISTS', rest) == 1 then return {verdict = 'Shut', againMs = PAUSED_MS} end
+  local starts, againMs = startsOf(rules, queue, serverTime())
+  if starts <= 0 then return {verdict = 'Shut', againMs = againMs} end
+end
+local taken, mayRun = {}, {verdict = 'Run'}
+local function enter(message, entry)
+  redis.call('HSET', book, message.tag, entry)
+  redis.call('ZADD', index, now(), message.tag)
+  taken[message.queue] = (taken[message.queue] or 0) + 1
+end
+local function takePlain(message, entry)
+  local ofOlder = older.verdictOf(message)
+  if ofOlder then return {verdict = ofOlder} end
+  older.callAnew(message, true)
+  enter(message, entry)
+  noteHeld(message)
+  return mayRun
+end
+local function takeWithCare(message, entry)
+  local state = stateIn(redis.call('GET', keyOf(message)))
+  local isInBook = redis.call('HEXISTS', book, message.tag) == 1
+  local isRepeated = isInBook and state.isHeld and isOwn(state, message)
+  if not isRepeated then
+    if isSecondSending(message) then return {verdict = 'Ended'} end
+    local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
+      or (not isInBook and refusalOfQueue(message.queue))
+    if refusal then return refusal end
+    if not isInBook then
+      enter(message, entry)
+      noteStarts(rules, message.queue, serverTime(), book, {message.tag})
+    end
+    noteHeld(message)
+    if message.isAgain then
+      redis.call('DEL', lossKeyOf(message))
+      redis.call('INCR', copiesKeyOf(message))
+      redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
+    end
+  end
+  return {verdict = redis.call('ZSCORE', marks, message.id) and 'Withdrawn' or 'Run'}
+end
+local answers = {}
+for at, message in ipairs(request.messages) do
+  if not message.tag then
+    answers[at] = refusalOfQueue(message.queue) or mayRun
+  else
+    answers[at] = (isPlain(message) and takePlain or takeWithCare)(message, ARGV[at + 2])
+  end
+end
+for queue, count in pairs(taken) do countTaken(rules, queue, count) end
+return cjson.encode(answers)
+"""
+FINISH_ON_RABBIT_LUA = r"""
+local book, index = KEYS[1], KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local prefix = worker.prefix
+local RELEASED = '!'
+local HELD_SECONDS = '604800'
+local time
+local function serverTime()
+  time = time or redis.call('TIME')
+  return time
+end
+local function now() return request.now or serverTime()[1] end
+local function keyOf(message)
+  message.key = message.key or prefix .. 'arp:call:' .. message.call
+  return message.key
+end
+local function stateIn(text)
+  if not text then return {} end
+  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+end
+local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.book == book end
+local function keeperOf(state)
+  if not state.isHeld then return nil end
+  if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+  return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+end
+local older = {}
+if worker.olderFormat == 'Attempts' then
+  local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
+  local function namesOf(message)
+    if not message.attempt then
+      local id, retries = string.match(message.call, '^(.*)%.([^.]*)#')
+      message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id .. '#'
+    end
+    return message.attempt, message.ofNewer
+  end
+  older.notes = retried
+  function older.verdictOf(message)
+    local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
+    return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+  end
+  function older.isOver(message)
+    local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
+    return at and at ~= ofNewer
+  end
+  function older.callAnew(message, isPlain)
+    if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
+  end
+  function older.noteHeld(message)
+    local attempt, ofNewer = namesOf(message)
+    redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
+  end
+  function older.noteFinished(message, hasRun)
+    local attempt, ofNewer = namesOf(message)
+    if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
+    if message.overSeconds < RETRIED_SECONDS then return end
+    local second = serverTime()[1]
+    redis.call('ZADD', retried, second, attempt, second, ofNewer)
+    redis.call('ZREMRANGEBYSCORE', retried, 0, second - RETRIED_SECONDS)
+    redis.call('EXPIRE', retried, RETRIED_SECONDS)
+  end
+else
+  local done = prefix .. 'arp:done'
+  function older.verdictOf(message)
+    if not message.isAgain then return nil end
+    for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+      local other = prefix .. 'unacked:' .. name
+      local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      if count > 0 then return 'Held' end
+    end
+  end
+  function older.isOver(message)
+    if not message.isAgain then return false end
+    local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
+    local function has(at) return (tonumber(times[at]) or 0) > request.now end
+    return has(1) or (has(2) and not has(3))
+  end
+  function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
+  function older.noteHeld(message)
+    if message.isAgain then older.callAnew(message) end
+  end
+  function older.noteFinished(message)
+    if message.overSeconds == 0 then return end
+    local untilTime = string.format('%d', request.now + message.overSeconds + 1)
+    if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
+    redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
+  end
+end
+local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
+  .. '\n' .. book .. '\n'
+local function noteHeld(message)
+  redis.call('SET', keyOf(message), heldHere .. message.tag, 'EX', HELD_SECONDS)
+  older.noteHeld(message)
+end
+local FREE_SECONDS = 600
+local AWAITED_SECONDS = 3600
+local function write(message, seconds, ...)
+  local digits = string.format('%d', seconds > 0 and seconds or FREE_SECONDS)
+  local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. book .. '\n' .. message.tag
+  return redis.call('SET', keyOf(message), text, 'EX', digits, ...)
+end
+local function noteFinished(message)
+  local seconds = message.overSeconds
+  local text = write(message, seconds, 'GET')
+  if text == heldHere .. message.tag then return older.noteFinished(message, seconds > 0) end
+  local before = stateIn(text)
+  local longer = before.over or (seconds > 0 and says(before, 'isAwaited') and AWAITED_SECONDS)
+  if before.isHeld and not isOwn(before, message) then
+    redis.call('SET', keyOf(message), text, 'EX', HELD_SECONDS)
+  elseif longer and longer > seconds then
+    write(message, longer)
+  end
+  older.noteFinished(message, false)
+end
+for at, message in ipairs(request.messages) do
+  if (ARGV[at + 2] or '') ~= '' then redis.call('RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
+  if message.call then noteFinished(message) end
+  if message.leavesBook then
+    redis.call('HDEL', book, message.tag, message.tag .. RELEASED)
+    redis.call('ZREM', index, message.tag, message.tag .. RELEASED)
+  end
+end
+return #request.messages
+"""
+KEEP_ON_RABBIT_LUA = r"""
+local PAUSED_MS, FULL_MS = 1000, 250
+local CHECKED_PLACES = 200
+local RULES_KEPT_SECONDS = 7 * 86400
+local function countPlaces(places, most, time)
+  local count = redis.call('ZCARD', places)
+  if count < most then return count end
+  local checked = {}
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+    local book, tag = string.match(place, '^([^\n]*)\n(.*)')
+    if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
+      redis.call('ZREM', places, place)
+      count = count - 1
+    else
+      checked[#checked + 1] = time[1] .. '.' .. string.format('%06d', time[2])
+      checked[#checked + 1] = place
+    end
+  end
+  if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
+  return count
+end
+local function nextStart(key, queue, every, time)
+  local burst = math.max(1, math.floor(100 * 1000 / every))
+  local now = time[1] * 1000000 + time[2]
+  return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
+end
+local function startsOf(key, queue, time)
+  local rule = redis.call('HGET', key, queue)
+  if not rule then return math.huge, 0 end
+  local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  if paused == '1' then return 0, PAUSED_MS end
+  local starts, waitMs = math.huge, 0
+  if most > 0 then
+    starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
+    if starts == 0 then return 0, FULL_MS end
+  end
+  if every > 0 then
+    local first, now = nextStart(key, queue, every, time)
+    starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
+    if starts == 0 then waitMs = math.ceil((first - now) / 1000) end
+    if starts == 0 and every < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
+  end
+  return starts, waitMs
+end
+local function countTaken(key, queue, count)
+  redis.call('HINCRBY', key .. ':taken', queue, count)
+end
+local function noteStarts(key, queue, time, book, tags)
+  local rule = redis.call('HGET', key, queue)
+  if not rule or #tags == 0 then return end
+  local _, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  if most > 0 then
+    local places = key .. ':places:' .. queue
+    for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
+    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
+  end
+  if every > 0 then
+    local first = nextStart(key, queue, every, time) + #tags * every
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
+  end
+end
+local book, index = KEYS[1], KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local prefix = worker.prefix
+local RELEASED = '!'
+local HELD_SECONDS = '604800'
+local time
+local function serverTime()
+  time = time or redis.call('TIME')
+  return time
+end
+local function now() return request.now or serverTime()[1] end
+local function keyOf(message)
+  message.key = message.key or prefix .. 'arp:call:' .. message.call
+  return message.key
+end
+local function stateIn(text)
+  if not text then return {} end
+  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+end
+local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.book == book end
+local function keeperOf(state)
+  if not state.isHeld then return nil end
+  if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+  return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+end
+local older = {}
+if worker.olderFormat == 'Attempts' then
+  local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
+  local function namesOf(message)
+    if not message.attempt then
+      local id, retries = string.match(message.call, '^(.*)%.([^.]*)#')
+      message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id .. '#'
+    end
+    return message.attempt, message.ofNewer
+  end
+  older.notes = retried
+  function older.verdictOf(message)
+    local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
+    return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+  end
+  function older.isOver(message)
+    local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
+    return at and at ~= ofNewer
+  end
+  function older.callAnew(message, isPlain)
+    if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
+  end
+  function older.noteHeld(message)
+    local attempt, ofNewer = namesOf(message)
+    redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
+  end
+  function older.noteFinished(message, hasRun)
+    local attempt, ofNewer = namesOf(message)
+    if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
+    if message.overSeconds < RETRIED_SECONDS then return end
+    local second = serverTime()[1]
+    redis.call('ZADD', retried, second, attempt, second, ofNewer)
+    redis.call('ZREMRANGEBYSCORE', retried, 0, second - RETRIED_SECONDS)
+    redis.call('EXPIRE', retried, RETRIED_SECONDS)
+  end
+else
+  local done = prefix .. 'arp:done'
+  function older.verdictOf(message)
+    if not message.isAgain then return nil end
+    for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+      local other = prefix .. 'unacked:' .. name
+      local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      if count > 0 then return 'Held' end
+    end
+  end
+  function older.isOver(message)
+    if not message.isAgain then return false end
+    local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
+    local function has(at) return (tonumber(times[at]) or 0) > request.now end
+    return has(1) or (has(2) and not has(3))
+  end
+  function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
+  function older.noteHeld(message)
+    if message.isAgain then older.callAnew(message) end
+  end
+  function older.noteFinished(message)
+    if message.overSeconds == 0 then return end
+    local untilTime = string.format('%d', request.now + message.overSeconds + 1)
+    if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
+    redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
+  end
+end
+local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
+  .. '\n' .. book .. '\n'
+local function noteHeld(message)
+  redis.call('SET', keyOf(message), heldHere .. message.tag, 'EX', HELD_SECONDS)
+  older.noteHeld(message)
+end
+local function keep(message, entry)
+  local isReleased = message.isReleased or message.isReleasing
+  local tag = isReleased and message.tag .. RELEASED or message.tag
+  if redis.call('HEXISTS', book, tag) == 1 then return true end
+  local state = stateIn(redis.call('GET', keyOf(message)))
+  local wasUnreleased = isReleased and redis.call('HDEL', book, message.tag) == 1
+  if wasUnreleased then redis.call('ZREM', index, message.tag) end
+  local isReturned = isOwn(state, message) and (state.isHeld or request.canStop)
+  local isOthers = keeperOf(state) or older.verdictOf(message)
+  if not (wasUnreleased or message.isReleasing) and (isReturned or (isOthers and request.canStop)) then return false end
+  redis.call('HSET', book, tag, entry)
+  redis.call('ZADD', index, now(), tag)
+  if wasUnreleased then return true end
+  noteStarts(prefix .. 'arp:traffic', message.queue, serverTime(), book, {message.tag})
+  if not isOthers then noteHeld(message) end
+  return true
+end
+local answers = {}
+for at, message in ipairs(request.messages) do answers[at] = keep(message, ARGV[at + 2]) end
+return cjson.encode(answers)
 """
 TAKE_FROM_REDIS_LUA = r"""
 local function ring(bell)

@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 from .app_settings import AppSettings
 from .attempts.observer import AttemptObserver
-from .attempts.record import Record
+from .attempts.record import Record, start_of_results
 from .attempts.stopping import Withdrawals
 from .books_of_held_messages import Books
 from .endings.conclusion import Conclusion
@@ -52,7 +52,7 @@ class WorkerParts:
         self.sending = PatientSending(books, servers.broker_url, pod.options.get('leaveSeconds'))
         orders, isolation = Orders(), Isolation(books)
         self.intake: Intake = (
-            RabbitIntake(pod, books, orders, isolation)
+            RabbitIntake(pod, books, orders, isolation, start_of_results(servers.results_prefix))
             if servers.is_rabbitmq
             else RedisIntake(pod, books, orders, isolation, self.screening)
         )

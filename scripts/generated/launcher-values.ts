@@ -24,6 +24,7 @@ import { routeAttribute } from '#core/from-celery/declared-options.ts';
 import { recordBytesKey, recordKey, writeNotesScript } from '#io/attempts/attempt-record.ts';
 import { BrokerKeys, DEAD_LETTERS } from '#io/brokers/broker-keys.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
+import { tellingHeaders } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
 import { REPORTED } from '#io/brokers/redis/celery-books.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
 import { scheduleScript } from '#io/brokers/redis/schedule-script.ts';
@@ -63,7 +64,6 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     WITHDRAWN_KEY: keys.marked,
     DEATHS_KEY: keys.deaths,
     DEAD_LETTERS_KEY: keys.dead(''),
-    LOST_KEY: keys.lost(''),
     BEAT_KEY: keys.beat,
     SEND_AGAIN_KEY: keys.back,
     QUEUE_RULES_KEY: keys.traffic,
@@ -93,6 +93,8 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     SUSPECT_HEADER: message.suspectHeader,
     SENT_AGAIN_HEADER: message.sentAgainHeader,
     SENT_ANEW_HEADER: sentAnewHeader,
+    BEAT_SENDING_HEADER: message.beatSendingHeader,
+    TELLING_HEADERS: tellingHeaders,
   },
   'Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.': {
     VALUES_ABOVE_HEADER: largeValue.valuesAboveHeader,

@@ -6,9 +6,11 @@ import { ROOT } from '../command.ts';
 
 export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
 
-/** The scripts that both runtimes call. `queueRules` is `queueRulesLua` in TypeScript and `QUEUE_RULES_LUA` in Python. */
+/** The scripts that both runtimes call. `handBack` is `handBackLua` in TypeScript and `HAND_BACK_LUA` in Python. */
 const shared: Readonly<Record<string, string>> = {
-  queueRules: 'io/brokers/queue-rules.lua',
+  takeFromRabbit: 'io/brokers/rabbitmq/held-messages/take.lua',
+  finishOnRabbit: 'io/brokers/rabbitmq/held-messages/finish.lua',
+  keepOnRabbit: 'io/brokers/rabbitmq/held-messages/keep.lua',
   takeFromRedis: 'io/brokers/redis/held-messages/take.lua',
   listTags: 'io/brokers/redis/held-messages/list-tags.lua',
   handBack: 'io/brokers/redis/held-messages/hand-back.lua',

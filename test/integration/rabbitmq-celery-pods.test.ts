@@ -253,6 +253,27 @@ test('a copy that arrives while its task ends in a thread does not run', async (
   expect(await begun()).toEqual(['one', 'two']);
 });
 
+test('after a fail-over the books say what a pod really has, and a queue with one place goes on', async () => {
+  const { client, keys, queue, broker, start, send, begun } = lab();
+  const book = keys.book('here:ml:cpu:pod-a.1').unacked;
+  await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));
+  await start('pod-a', { pool: 'threads', concurrency: 2 });
+  await send(['wait', 'one'], ['wait', 'two'], ['wait', 'three']);
+  await until(async () => expect(await begun()).toEqual(['one']));
+  const replica = client.multi().flushall();
+  for (const key of await client.keys('*')) replica.restore(key, 0, await client.dumpBuffer(key));
+  await client.set('open:one', '1');
+  await until(async () => expect(await begun()).toHaveLength(2));
+  const [, second = ''] = await begun();
+  // The new master has heard neither that the first task has ended nor that the second has begun.
+  await replica.rpush('begun', second).exec();
+  await until(async () => expect(await client.hkeys(book)).toEqual([`${second}.0`]));
+  const transport = openAmqp({ address: rabbit.address, name: 'test' });
+  expect(await sendBack({ transport, client, keys }).finally(() => transport.close())).toBe(1);
+  await client.set('open', '1');
+  await until(async () => expect((await begun()).toSorted()).toEqual(['one', 'one', 'three', 'two']));
+});
+
 test('what waits in a busy pod with a higher prefetch goes to another one in time', async () => {
   const { start, send, begun } = lab();
   await start('pod-a', { settings: { prefetch: 4, hoardSeconds: 1 } });

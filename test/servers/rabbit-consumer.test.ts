@@ -1,17 +1,21 @@
 import type { Redis } from 'ioredis';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
+import { markedAsSentAnew } from '#core/celery/amqp-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { TaskMessage } from '#core/celery/task-message.ts';
+import { markRequeued } from '#core/celery/redelivery.ts';
+import { deathsHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { nothing } from '#core/execution/settle.ts';
 import type { Delivery, Publication, Settlement } from '#io/brokers/broker.ts';
 import { attemptKey, messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { MessageBooks } from '#io/brokers/rabbitmq/message-books.ts';
+import { callOf } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
+import { MessageBooks } from '#io/brokers/rabbitmq/held-messages/message-books.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { perform } from '#worker/runtime/perform.ts';
+import { startLauncher } from '../conformance/rabbitmq-books/takers.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
@@ -267,6 +271,42 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await other.claim(1))).toEqual([queue]);
   });
 
+  test('drops the copy of a task without a result that ended just before its connection broke', async () => {
+    const { queue, client, transport, open } = await place();
+    const worker = await open('pod-x');
+    const sent = message(queue, 'x1');
+    await transport.publish([sent]);
+    const [first] = await worker.claim(1);
+    await worker.settle([ended(first, { results: [], endsUnproven: true })]);
+    const secondsOver = () => client.ttl(`${prefix}arp:call:${callOf(sent.text, '').call}`);
+    await expect.poll(secondsOver).toBeLessThan(60);
+    await worker.transport.close();
+    await expect.poll(secondsOver).toBeGreaterThan(3_600);
+    await transport.publish([{ ...sent, text: markRequeued(sent.text)! }, message(queue, 'x2')]);
+    expect(idsOf(await (await open('pod-y')).claim(2))).toEqual(['x2']);
+  });
+
+  test('keeps the copy of what a Celery worker has, or leaves it to others, and runs it if that worker dies', async () => {
+    const { queue, transport, broker, open, left } = await place();
+    const launcher = await startLauncher();
+    ends.push(() => launcher.stop());
+    const celery = await launcher.open('Current', redis.url(), 'pod-celery', prefix);
+    const [worker, sent] = [await open('pod-z'), message(queue, 'z1')];
+    await celery.take(sent.text);
+    await transport.publish([{ ...sent, text: markedAsSentAnew(sent.text) }]);
+    expect(await worker.claim(1)).toEqual([]);
+    // A worker without room does not ask again.
+    await expect.poll(left).toBe(1);
+    expect(await worker.claim(1)).toEqual([]);
+    await broker.retire('pod-celery', 'Died');
+    const again: Delivery[] = [];
+    while (again.length === 0) {
+      await worker.awaitWork(new AbortController().signal);
+      again.push(...(await worker.claim(1)));
+    }
+    expect(JSON.parse(again[0]!.text)).toMatchObject({ headers: { id: 'z1', [deathsHeader]: [0, 1] } });
+  });
+
   test('makes the queue of a next step that nobody has declared, as Celery does', async () => {
     const { queue, transport, open } = await place();
     const worker = await open('pod-g');
@@ -279,7 +319,7 @@ describe('a worker on RabbitMQ', () => {
   test('records nothing if its pod is made to rest while it takes a message', async () => {
     const { queue, client, transport, open, left } = await place();
     const worker = await open('pod-rest');
-    await transport.publish([message(queue, 'r1')]);
+    await transport.publish([message(queue, 'rest1')]);
     const enter = Reflect.get<MessageBooks, 'enter'>(MessageBooks.prototype, 'enter');
     const late = vi.spyOn(MessageBooks.prototype, 'enter').mockImplementation(async function (this: MessageBooks, all) {
       if (all.length > 0) await client.set(`${prefix}arp:rest:pod-rest`, '1');
@@ -291,7 +331,7 @@ describe('a worker on RabbitMQ', () => {
     expect(worker.isResting).toBe(true);
     await client.del(`${prefix}arp:rest:pod-rest`);
     const taken = await worker.claim(1);
-    expect(idsOf(taken)).toEqual(['r1']);
+    expect(idsOf(taken)).toEqual(['rest1']);
     await worker.settle(taken.map((each) => ended(each)));
   });
 

@@ -99,11 +99,28 @@ describe('Redis loses its data while it alone has a message of RabbitMQ', () => 
   });
 });
 
-/** Requests with these keys, which are those that record lost messages again, reach the server only after `until`. */
+test('a task whose end a fail-over has lost runs again after the new connection, and leaves the book', async () => {
+  await redis.client().flushall();
+  const { worker, delivery, client } = await holderOf('fail-over');
+  const replica = redis.client().multi().flushall();
+  for (const key of await client.keys('*')) replica.restore(key, 0, await client.dumpBuffer(key));
+  const end = (tag: string) => worker.settle([{ publications: [], deadLetters: [], results: [], tag }]);
+  await end(delivery.tag);
+  await expect.poll(() => client.hlen(`${prefix}arp:attempts`)).toBe(0);
+  await replica.client('KILL', 'TYPE', 'NORMAL').exec();
+  const again: Delivery[] = [];
+  await expect.poll(async () => again.push(...(await worker.claim(1)))).toBe(1);
+  expect(again.map(({ text }) => messageId(text))).toEqual(['fail-over']);
+  expect(await client.hkeys(`${prefix}unacked`)).toEqual([again[0]?.tag]);
+  await end(again[0]!.tag);
+  await expect.poll(() => client.hlen(`${prefix}arp:attempts`)).toBe(0);
+});
+
+/** Requests that record lost messages again reach the server only after `until`. */
 function delayed(client: Redis, until: Promise<unknown>): Redis {
   const call = client.call.bind(client);
   const later = async (command: string, args: ScriptArgument[]): Promise<unknown> => {
-    if (args[1] === 3 && args[4] === `${prefix}arp:attempts`) await until;
+    if (args.some((each) => String(each).includes('"canStop"'))) await until;
     return call(command, args);
   };
   return Object.assign(client, { call: later });

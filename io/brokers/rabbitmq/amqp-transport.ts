@@ -43,7 +43,8 @@ export interface AmqpTransport {
   count(queues: readonly string[]): Promise<ReadonlyMap<string, QueueCounts>>;
   /** Drops all waiting messages of a queue, and resolves to their number. */
   purge(queue: string): Promise<number>;
-  feed(queues: readonly string[]): AmqpFeed;
+  /** `onClosed` is called whenever one of its channels is gone. */
+  feed(queues: readonly string[], onClosed?: () => void): AmqpFeed;
   /** For single messages of one queue. Close what it returns. */
   tap(queue: string): QueueTap;
   /**
@@ -102,7 +103,7 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     },
     count: (queues) => counter.count(queues),
     purge: (queue) => purgeQueue(working, queue),
-    feed: (queues) => new QueuesFeed({ connection: working, queues, resend }),
+    feed: (queues, onClosed) => new QueuesFeed({ connection: working, queues, resend, onClosed }),
     tap: (queue) => new QueueTap({ connection: working, queue, resend }),
     channel: (setup) => LiveChannel.kept(publishing, setup),
     close: async () => {

@@ -42,6 +42,7 @@ export interface QueueTapOptions {
   readonly connection: LiveConnection;
   readonly queue: string;
   readonly resend: (message: AmqpPublication) => Promise<Fate>;
+  readonly onClosed?: (() => void) | undefined;
 }
 
 /**
@@ -113,6 +114,10 @@ export class QueueTap {
     };
     giveBack();
     void this.#listening.then(giveBack);
+  }
+
+  has(delivery: AmqpDelivery): boolean {
+    return this.#origins.has(delivery);
   }
 
   /** Asks the server, by ending a consumer that never existed: a connection may be dead long before it says so. */
@@ -245,6 +250,7 @@ export class QueueTap {
     const lost = [...this.#origins].filter(([, origin]) => origin.channel === channel);
     for (const [delivery] of lost) this.#origins.delete(delivery);
     this.#woken = this.#woken.filter((delivery) => this.#origins.has(delivery));
+    this.#options.onClosed?.();
   }
 }
 

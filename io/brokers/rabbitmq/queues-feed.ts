@@ -36,6 +36,8 @@ export interface AmqpFeed {
    * message is gone, the broker has returned it already, and nothing happens.
    */
   release(deliveries: readonly AmqpDelivery[], how: 'Done' | 'Back'): void;
+  /** Whether the message is not released, and its channel is not known to be gone. */
+  has(delivery: AmqpDelivery): boolean;
   /** False if the channel of this message is gone, so that the broker has returned it. Costs a round trip. */
   stillHas(delivery: AmqpDelivery): Promise<boolean>;
   /** Resolves when the broker has heard of every release. All that was not released goes back to its queue. */
@@ -105,6 +107,10 @@ export class QueuesFeed implements AmqpFeed {
 
   release(deliveries: readonly AmqpDelivery[], how: 'Done' | 'Back'): void {
     for (const delivery of deliveries) this.#all.get(delivery.queue)?.release(delivery, how);
+  }
+
+  has(delivery: AmqpDelivery): boolean {
+    return this.#all.get(delivery.queue)?.has(delivery) ?? false;
   }
 
   async stillHas(delivery: AmqpDelivery): Promise<boolean> {

@@ -1,4 +1,4 @@
-import { ChurnMap } from '#core/base/churn-map.ts';
+import { failedReason } from '#core/execution/failed-letter.ts';
 import { processTimers } from '../../process-timers.ts';
 import type { Consumer, ControlAnswer, Delivery, Publication, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
@@ -7,7 +7,9 @@ import { attemptKey, endsWithResult } from '../message-text.ts';
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
-import { MessageBooks, type TaggedMessage } from './message-books.ts';
+import { overSeconds } from './held-messages/message-books.ts';
+import { TakenMessages, type Taken } from './held-messages/taken-messages.ts';
+import { WaitingCopies } from './held-messages/waiting-copies.ts';
 import { RabbitControl } from './rabbit-control.ts';
 import { openCourier } from './rabbit-courier.ts';
 
@@ -46,32 +48,30 @@ export interface RabbitConsumer extends Consumer {
  * returned, which come first.
  */
 export async function openRabbitConsumer(options: RabbitConsumerOptions): Promise<RabbitConsumer> {
-  const taken = new ChurnMap<string, Taken>();
-  const courier = openCourier(options, (tag) => taken.has(tag));
+  const taken = new TakenMessages({ ...options, keys: new BrokerKeys(options.prefix) });
+  const courier = openCourier(options, (tag) => taken.byTag.has(tag));
   const returned = await openRedisConsumer({ ...options, courier });
   return new ConsumerOnRabbit(options, returned, taken);
-}
-
-interface Taken extends TaggedMessage {
-  /** Absent if the message was returned earlier, so that only Redis had it. */
-  readonly delivery?: AmqpDelivery;
-  readonly atMs: number;
 }
 
 function isOnlyRelease({ publications, results }: Settlement): boolean {
   return publications.length === 0 && results.length === 0;
 }
 
+/** Somebody may send a dead letter again. That of a failed task then comes as a new call, which no note holds back. */
+function isOver({ deadLetters }: Settlement): boolean {
+  return deadLetters.every(({ reason }) => reason === failedReason);
+}
+
 class ConsumerOnRabbit implements RabbitConsumer {
   readonly incarnation: string;
   readonly schedule: WorkerSchedule;
   readonly #returned: RedisConsumer;
-  readonly #books: MessageBooks;
   readonly #transport: AmqpTransport;
   readonly #feed: AmqpFeed;
   readonly #control: RabbitControl;
-  /** The messages that belong to this worker, or will once Redis has recorded them. */
-  readonly #taken: ChurnMap<string, Taken>;
+  readonly #taken: TakenMessages;
+  readonly #waiting = new WaitingCopies<Taken>((message) => this.#leave([message]));
   readonly #acknowledgeAfterMs: number;
   /** Messages that were returned and taken again, until Redis has said which of them are copies. */
   #unchecked: readonly Delivery[] = [];
@@ -82,15 +82,15 @@ class ConsumerOnRabbit implements RabbitConsumer {
   #isWokenByMessage = false;
   #stopLooking: () => void = () => undefined;
 
-  constructor(options: RabbitConsumerOptions, returned: RedisConsumer, taken: ChurnMap<string, Taken>) {
-    const { client, prefix, podUid, resultPrefix, transport, queues } = options;
+  constructor(options: RabbitConsumerOptions, returned: RedisConsumer, taken: TakenMessages) {
     this.incarnation = returned.incarnation;
     this.#returned = returned;
     this.#taken = taken;
-    this.schedule = afterStoring(returned.schedule, (tags) => this.#release(tags.flatMap((tag) => this.#find(tag))));
-    this.#books = new MessageBooks({ client, keys: new BrokerKeys(prefix), podUid, resultPrefix });
-    this.#transport = transport;
-    this.#feed = transport.feed(queues);
+    this.schedule = afterStoring(returned.schedule, (tags) =>
+      this.#taken.release(tags.flatMap((tag) => this.#taken.find(tag))),
+    );
+    this.#transport = options.transport;
+    this.#feed = taken.feed;
     this.#control = new RabbitControl(options);
     this.#acknowledgeAfterMs = options.acknowledgeAfterMs ?? ACKNOWLEDGE_AFTER_MS;
     this.#acknowledgeOld();
@@ -115,10 +115,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     const room = Math.min(most, atOnce - atWork) - returned.length;
     if (room <= 0) return returned;
     try {
-      const left = [...this.#returned.left].map(([queue, { count }]) => [queue, count] as const);
-      const deliveries = await this.#feed.take(room, new Map(left), this.#returned.weights);
-      this.#unconfirmed = deliveries.map((delivery) => this.#tagged(delivery));
-      return [...returned, ...(await this.#confirm())];
+      return [...returned, ...(await this.#takeFromRabbit(room))];
     } catch (error) {
       if (returned.length === 0) throw error;
       return returned;
@@ -126,18 +123,23 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   async settle(batch: readonly Settlement[]): Promise<void> {
-    await this.#books.letGo(batch.flatMap(({ tag, publications }) => this.#putBack(tag, publications)));
+    const putBack = batch.flatMap(({ tag, publications }) => this.#putBack(tag, publications));
+    await this.#taken.note(putBack, overSeconds.notOver);
     // If nothing is left to do, the note comes first: a copy may be taken as soon as the message has no holder.
     await this.#noteOver(batch.filter(isOnlyRelease));
     await this.#returned.settle(batch);
     await this.#noteOver(batch.filter((each) => !isOnlyRelease(each)));
-    this.#release(batch.flatMap(({ tag }) => this.#find(tag)));
+    const over = batch.filter(isOver).flatMap(({ tag }) => this.#taken.find(tag));
+    this.#taken.release(
+      batch.flatMap(({ tag }) => this.#taken.find(tag)),
+      new Set(over.filter((each) => !putBack.includes(each))),
+    );
   }
 
   async handBack(deliveries: readonly Delivery[]): Promise<void> {
     // Through Redis, for RabbitMQ may have given a message to another worker already, which took it for a copy.
     await this.#returned.handBack(deliveries);
-    this.#release(deliveries.flatMap(({ tag }) => this.#find(tag)));
+    this.#taken.release(deliveries.flatMap(({ tag }) => this.#taken.find(tag)));
   }
 
   takeFrom(queues: readonly string[]): void {
@@ -161,6 +163,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     await Promise.all([
       wakes(this.#returned.awaitWork(either), false),
       wakes(this.#feed.awaitWork(either, new Set(shut)), true),
+      this.#waiting.isEmpty ? undefined : wakes(this.#waiting.untilDue(either), false),
     ]);
   }
 
@@ -172,22 +175,18 @@ class ConsumerOnRabbit implements RabbitConsumer {
     void this.end();
   }
 
-  async findLost(tags: readonly string[]): Promise<readonly string[]> {
-    const asked = tags.flatMap((tag) => this.#find(tag));
-    const kept = new Set(await this.#books.keep(asked));
-    this.#release(asked.filter((each) => !kept.has(each)));
-    // Redis may have recorded a message again whose task has ended by now. Nobody would ever release it.
-    await this.#books.remove([...kept].filter(({ tag }) => !this.#taken.has(tag))).catch(() => undefined);
-    return tags.filter((tag) => !this.#taken.has(tag));
+  findLost(tags: readonly string[]): Promise<readonly string[]> {
+    return this.#taken.findLost(tags);
   }
 
   async end(): Promise<void> {
     this.#stopLooking();
     this.#returned.close();
-    for (const { tag } of this.#unconfirmed) this.#taken.delete(tag);
+    this.#waiting.clear();
+    for (const { tag } of this.#unconfirmed) this.#taken.byTag.delete(tag);
     // What was returned through Redis must not come from RabbitMQ as well.
-    await this.findLost([...this.#taken.keys()]).catch(() => undefined);
-    await Promise.all([this.#feed.close(), this.#control.close()]);
+    await this.findLost([...this.#taken.byTag.keys()]).catch(() => undefined);
+    await Promise.all([this.#taken.close(), this.#control.close()]);
   }
 
   async #claimReturned(most: number, atWork: number): Promise<readonly Delivery[]> {
@@ -202,42 +201,64 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   /**
-   * Notes the attempts whose copies no result would stop. Plain tasks without results are noted only if they have come
-   * again, since a note for each of them would fill Redis.
+   * Notes for long the calls whose copies no result would stop. Plain tasks without results count only if they have come
+   * again, since such a note for each of them would fill Redis.
    */
   async #noteOver(batch: readonly Settlement[]): Promise<void> {
     const over = batch.flatMap(({ isRetry = false, endsUnproven = false, tag, publications }) => {
       if (!(isRetry || endsUnproven) || this.#putBack(tag, publications).length > 0) return [];
-      return this.#find(tag).filter(({ isAgain, text }) => isRetry || isAgain || !endsWithResult(text));
+      return this.#taken.find(tag).filter(({ isAgain, text }) => isRetry || isAgain || !endsWithResult(text));
     });
     // A failure must not repeat the settlement, which would send its messages again.
-    await this.#books.noteOver(over).catch(() => undefined);
+    await this.#taken.note(over, overSeconds.unproven).catch(() => undefined);
   }
 
   /** Records what was taken. Returns the messages to run, and drops the others. Repeated by the next claim if it fails. */
   async #confirm(isLate = false): Promise<readonly Delivery[]> {
     const messages = this.#unconfirmed;
     // In the meantime RabbitMQ may have given them to another worker, which has finished them.
-    const verdicts = await this.#books.enter(isLate ? messages.map((each) => ({ ...each, isAgain: true })) : messages);
+    const entered = await this.#taken.books.enter(
+      isLate ? messages.map((each) => ({ ...each, isAgain: true })) : messages,
+    );
     this.#unconfirmed = [];
-    this.#release(messages.filter((_each, index) => verdicts[index] === 'Copy' || verdicts[index] === 'Ended'));
-    this.#leave(messages.filter((_each, index) => verdicts[index] === 'Shut'));
-    return messages.flatMap(({ tag, queue, text }, index) => {
-      if (!this.#taken.has(tag)) return [];
-      return [{ tag, queue, text, ...(verdicts[index] === 'Withdrawn' ? { isWithdrawn: true } : {}) }];
+    this.#leave(messages.filter((_each, at) => entered[at]?.verdict === 'Shut'));
+    return messages.flatMap((message, at) => {
+      const { tag, queue } = message;
+      const { verdict, text } = entered[at] ?? { verdict: 'Run', text: message.text };
+      if (verdict === 'Copy' || verdict === 'Ended') this.#taken.answer([message], 'Done');
+      if (verdict === 'Held') this.#waiting.add(message);
+      if (verdict !== 'Run' && verdict !== 'Withdrawn') this.#taken.byTag.delete(tag);
+      if (!this.#taken.byTag.has(tag)) return [];
+      if (text !== message.text) this.#taken.byTag.set(tag, { ...message, text });
+      return [{ tag, queue, text, ...(verdict === 'Withdrawn' ? { isWithdrawn: true } : {}) }];
     });
   }
 
-  /** RabbitMQ may have delivered a returned message to another worker as well. */
+  async #takeFromRabbit(room: number): Promise<readonly Delivery[]> {
+    if (!this.#waiting.isEmpty) {
+      // RabbitMQ has taken back those whose channel is gone.
+      const due = this.#waiting.takeDue(room).filter((each) => this.#taken.isAtRabbit(each));
+      this.#unconfirmed = due.map((each) => this.#taken.add(each));
+      const awaited = await this.#confirm();
+      if (awaited.length > 0) return awaited;
+    }
+    const left = [...this.#returned.left].map(([queue, { count }]) => [queue, count] as const);
+    const deliveries = await this.#feed.take(room, new Map(left), this.#returned.weights);
+    this.#unconfirmed = deliveries.map((delivery) => this.#tagged(delivery));
+    return this.#confirm();
+  }
+
+  /** RabbitMQ may have delivered a returned message to another worker as well. That one is enough. */
   async #withoutCopies(returned: readonly Delivery[]): Promise<readonly Delivery[]> {
     if (returned.length === 0) return returned;
-    const again = returned.map(({ tag, queue, text }) => this.#keep({ tag, queue, text, isAgain: true }));
-    const verdicts = await this.#books.enter(again);
-    const isSurplus = (index: number): boolean => verdicts[index] === 'Copy' || verdicts[index] === 'Ended';
-    const surplus = returned.filter((_each, index) => isSurplus(index));
+    const again = returned.map(({ tag, queue, text }) => this.#taken.add({ tag, queue, text, isAgain: true }));
+    const entered = await this.#taken.books.enter(again);
+    const mayRun = (at: number): boolean => entered[at]?.verdict === 'Run' || entered[at]?.verdict === 'Withdrawn';
+    const surplus = again.filter((_each, at) => !mayRun(at));
     const nothing = { publications: [], results: [], deadLetters: [] };
-    if (surplus.length > 0) await this.settle(surplus.map(({ tag }) => ({ ...nothing, tag })));
-    return returned.filter((_each, index) => !isSurplus(index));
+    if (surplus.length > 0) await this.#returned.settle(surplus.map(({ tag }) => ({ ...nothing, tag })));
+    for (const { tag } of surplus) this.#taken.byTag.delete(tag);
+    return returned.filter((_each, at) => mayRun(at));
   }
 
   #tagged(delivery: AmqpDelivery): Taken {
@@ -245,59 +266,31 @@ class ConsumerOnRabbit implements RabbitConsumer {
     const tag = `${tagHead(this.incarnation)}${queue}:${this.#number}`;
     this.#number += 1;
     const isAgain = isRedelivered || text.includes('"redelivered":true');
-    return this.#keep({ tag, queue, text, isAgain, delivery, isStillOurs: () => this.#feed.stillHas(delivery) });
-  }
-
-  #keep(message: Omit<Taken, 'atMs'>): Taken {
-    const taken = { ...message, atMs: processTimers.nowMs() };
-    this.#taken.set(message.tag, taken);
-    return taken;
-  }
-
-  #find(tag: string | undefined): readonly Taken[] {
-    const taken = this.#taken.get(tag ?? '');
-    return taken === undefined ? [] : [taken];
+    return this.#taken.add({ tag, queue, text, isAgain, delivery, isStillOurs: () => this.#feed.stillHas(delivery) });
   }
 
   /** The message with this tag, if its task sends it again. The next worker must not take that for a copy. */
   #putBack(tag: string | undefined, publications: readonly Publication[]): readonly Taken[] {
-    return this.#find(tag).filter((own) => {
+    return this.#taken.find(tag).filter((own) => {
       const attempt = attemptKey(own.text);
       return publications.some(({ text }) => attemptKey(text) === attempt);
     });
   }
 
-  #release(done: readonly Taken[]): void {
-    if (done.length === 0) return;
-    for (const { tag } of done) this.#taken.delete(tag);
-    this.#acknowledge(done);
-    // An entry that stays is ignored, since its tag is gone.
-    this.#books.forget(done).catch(() => undefined);
-  }
-
   /** Returns messages to RabbitMQ that nobody may run now. */
   #leave(shut: readonly Taken[]): void {
     if (shut.length > 0) this.#quietUntilMs = 0;
-    for (const { tag } of shut) this.#taken.delete(tag);
-    this.#feed.release(
-      shut.flatMap(({ delivery }) => delivery ?? []),
-      'Back',
-    );
+    for (const { tag } of shut) this.#taken.byTag.delete(tag);
+    this.#taken.answer(shut, 'Back');
   }
 
   #acknowledgeOld(): void {
     this.#stopLooking = processTimers.after(Math.min(LOOK_EVERY_MS, this.#acknowledgeAfterMs), () => {
       const before = processTimers.nowMs() - this.#acknowledgeAfterMs;
       const unconfirmed = new Set(this.#unconfirmed);
-      const old = [...this.#taken.values()].filter((each) => each.atMs <= before && !unconfirmed.has(each));
-      this.#acknowledge(old);
+      const old = [...this.#taken.byTag.values()].filter((each) => each.atMs <= before && !unconfirmed.has(each));
+      this.#taken.answer(old, 'Done');
       this.#acknowledgeOld();
     });
-  }
-
-  /** RabbitMQ forgets these messages. The second time nothing happens. */
-  #acknowledge(messages: readonly Taken[]): void {
-    const deliveries = messages.flatMap(({ delivery }) => delivery ?? []);
-    this.#feed.release(deliveries, 'Done');
   }
 }

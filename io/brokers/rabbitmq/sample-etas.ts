@@ -7,6 +7,7 @@ import { BrokerKeys } from '../broker-keys.ts';
 import { attemptKey, messageEta, messageId, messagePriority } from '../message-text.ts';
 import { sampleLimits } from '../schedule.ts';
 import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
+import { callOf } from './held-messages/call-of.ts';
 import type { QueueTap } from './queue-tap.ts';
 
 export interface SamplePorts {
@@ -70,8 +71,9 @@ async function hasRun({ client, prefix, resultPrefix = '' }: SamplePorts, text: 
   if (id === undefined) return false;
   const keys = new BrokerKeys(prefix);
   const found = await Promise.all([
-    client.exists(resultPlaces(resultPrefix)[0] + resultKeyPrefix + id),
-    client.zscore(keys.retried, attempt),
+    client.exists(resultPlaces(resultPrefix)[0] + resultKeyPrefix + id, keys.call(callOf(text, id).call)),
+    // The notes of older workers (`held-messages/older-workers.lua`).
+    client.zscore(`${prefix}arp:retried`, attempt),
     client.zscore(`${prefix}arp:done`, `${id}.${attempt.split('.', 1).join('')}`),
   ]).catch(() => [true]);
   return found.some(Boolean);

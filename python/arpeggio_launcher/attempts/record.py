@@ -62,8 +62,7 @@ class Record:
         self._write_notes = client.register_script(shared.WRITE_NOTES_LUA)
         self.open_parts = OpenParts(client, results_prefix)
         self._keys = [results_prefix + shared.RECORD_KEY, results_prefix + shared.RECORD_BYTES_KEY]
-        joint = '' if results_prefix[-1:] in ':_-.' else '_'  # As Celery joins it.
-        self._start_of_results = results_prefix + joint + shared.RESULT_KEY
+        self._start_of_results = start_of_results(results_prefix)
         self._running: set[Attempt] = set()
         self._changed: deque[Attempt] = deque(maxlen=shared.MOST_WAITING_NOTES)
         self._for_steps: deque[Attempt] = deque(maxlen=shared.MOST_WAITING_NOTES)
@@ -141,3 +140,9 @@ def _take_all(waiting: deque[Attempt]) -> list[Attempt]:
 
 def _text_of(value: object) -> str:
     return json.dumps(value, separators=(',', ':'), default=str)
+
+
+def start_of_results(results_prefix: str) -> str:
+    """What the key of each result begins with."""
+    joint = '' if results_prefix[-1:] in ':_-.' else '_'  # As Celery joins it.
+    return results_prefix + joint + shared.RESULT_KEY

@@ -1,7 +1,7 @@
 """Brings captured messages to the broker.
 
 With Redis, the script that moves the cursor also pushes them. With RabbitMQ it puts them into an outbox, and they are
-sent from there until RabbitMQ confirms. Workers drop the copies that this may cause (`on_rabbitmq/beat_copies.py`).
+sent from there until RabbitMQ confirms. Workers drop the copies that this may cause (`held-messages/take.lua`).
 """
 
 from __future__ import annotations
@@ -18,10 +18,9 @@ from kombu import Producer
 from kombu.utils.encoding import ensure_bytes
 from kombu.utils.json import dumps, loads
 
-from ..on_rabbitmq.beat_copies import COPY_HEADER
 from ..patient_sending import disconnect, may_pass
 from ..servers import REDIS_ERRORS, TIMEOUTS, Servers
-from ..shared_with_operator import SENT_ANEW_HEADER
+from ..shared_with_operator import BEAT_SENDING_HEADER, SENT_ANEW_HEADER
 from .capture import Captured
 from .ledger import Parcel
 
@@ -58,7 +57,7 @@ class Courier:
                 send()
 
     def send_stored(self, message: Captured, may_be_copy: bool) -> None:
-        marks = {COPY_HEADER: uuid.uuid4().hex, **({SENT_ANEW_HEADER: True} if may_be_copy else {})}
+        marks = {BEAT_SENDING_HEADER: uuid.uuid4().hex, **({SENT_ANEW_HEADER: True} if may_be_copy else {})}
         message._replace(headers={**message.headers, **marks}).publish_on(self._channel(), timeout=ANSWER_SECONDS)
 
     def recover_from(self, error: Exception) -> bool:

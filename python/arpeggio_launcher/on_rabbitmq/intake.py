@@ -17,16 +17,18 @@ from celery.worker.consumer.tasks import Tasks
 from celery.worker.request import Request
 
 from ..books_of_held_messages import Books
-from ..intake import Intake, is_shutting_down, routing_key_of
+from ..intake import Intake, is_shutting_down
+from ..message_origin import origin_of
 from ..orders import Orders
 from ..pod import Pod
 from ..pod_status import log
-from ..queue_limits import QueueLimits
 from ..running_tasks import snapshot_of
 from ..servers import REDIS_ERRORS
 from ..suspects.isolation import Isolation
-from .held_messages import HeldMessages, Verdict, entry_of, may_be_repeated_call, tag_of
+from .held_messages import HeldMessages, may_be_repeated_call
+from .message_books import MessageBooks, Verdict
 from .prefetch_count import PrefetchCount
+from .queue_limits import QueueLimits
 from .subscriptions import Subscriptions
 
 # New servers drop a message of a quorum queue after twenty returns.
@@ -45,10 +47,11 @@ class RabbitIntake(Intake):
     _consumer: Consumer = None
     _hand_over: Callable[[Request], None]
 
-    def __init__(self, pod: Pod, books: Books, orders: Orders, isolation: Isolation) -> None:
+    def __init__(self, pod: Pod, books: Books, orders: Orders, isolation: Isolation, start_of_results: str) -> None:
         super().__init__(pod, orders, isolation)
-        self.held = HeldMessages(books, pod.options.get('doneSeconds') or 10)
-        self._limits = QueueLimits(books, orders)
+        self._books = MessageBooks(books, pod.uid, start_of_results)
+        self.held = HeldMessages(self._books, pod.options.get('doneSeconds') or 10)
+        self._limits = QueueLimits(self._books, orders)
         self._subscriptions = Subscriptions(None, self._limits)
         # With a higher prefetch tasks may wait here. Nobody else sees them, and after a minute they count as lost.
         self._give_back_seconds = SURPLUS_SECONDS if pod.prefetch == 1 else pod.options.get('hoardSeconds') or 30
@@ -105,7 +108,7 @@ class RabbitIntake(Intake):
         return tag
 
     def queue_of(self, request: Request) -> str:
-        return self._subscriptions.queue_of(request.message) or routing_key_of(request, self._pod)
+        return origin_of(request.message)
 
     def is_handed_over(self, request: Request) -> bool:
         return request in self._handed_over
@@ -125,7 +128,11 @@ class RabbitIntake(Intake):
             return False  # There is no connection now, or no such queue.
 
     def compare_record(self) -> None:
-        """RabbitMQ returns them by itself."""
+        self._books.compare()
+
+    def end(self) -> None:
+        with contextlib.suppress(*REDIS_ERRORS):
+            self._books.tell_finished()
 
     def _take(self, request: Request, since: float | None = None) -> None:
         """Runs a task, or keeps it for a moment."""
@@ -140,25 +147,23 @@ class RabbitIntake(Intake):
 
     def _enter(self, request: Request) -> bool:
         """Enters the message into the books if its task may begin. Otherwise keeps, drops or returns it."""
-        message, queue, limits = request.message, self.queue_of(request), self._limits
-        has_limits = limits.has_rules(queue)
+        queue = self.queue_of(request)
         try:
-            verdict = self.held.judge(message, has_limits)
-            if verdict is Verdict.RUN:
-                if has_limits and not limits.may_begin(queue, tag_of(message), entry_of(message, queue)):
-                    self._leave_shut_queue(request, queue)
-                    return False
-                verdict = self.held.enter(message, queue)
-            if verdict is Verdict.HELD:
-                self._blocked.append(Waiting(request, time.monotonic()))
-            elif verdict is Verdict.DONE:
-                state.task_ready(request)
-                request.acknowledge()
-            return verdict is Verdict.RUN
+            verdict, again_ms, _ = self.held.enter(request.message, queue)
         except REDIS_ERRORS as error:
             log(f'a task waits, because the Redis of the results does not answer: {error}')
+            verdict = Verdict.HELD
+        if verdict is Verdict.WITHDRAWN:
+            state.revoked.add(request.id)  # So Celery does not run it.
+        elif verdict is Verdict.HELD:
             self._blocked.append(Waiting(request, time.monotonic()))
-        return False
+        elif verdict is Verdict.SHUT:
+            self._limits.note_shut(queue, again_ms)
+            self._leave_shut_queue(request, queue)
+        elif verdict in (Verdict.COPY, Verdict.ENDED):
+            state.task_ready(request)
+            request.acknowledge()
+        return verdict.is_entered
 
     def _leave_shut_queue(self, request: Request, queue: str) -> None:
         self._subscriptions.leave(queue)
@@ -203,7 +208,6 @@ class RabbitIntake(Intake):
             if is_held and time.monotonic() - message.entered_at >= self._release_seconds:
                 self.held.release(message)
                 self._released.add(request)
-                self.held.acknowledge_released(message)
 
     def _look_at_waiting(self) -> None:
         waiting, self._surplus, self._blocked = self._surplus + self._blocked, [], []

@@ -7,7 +7,7 @@ import time
 from kombu import Consumer
 from kombu.message import Message
 
-from ..queue_limits import QueueLimits
+from .queue_limits import QueueLimits
 
 # What was on its way when the worker stopped listening has arrived by then.
 IN_FLIGHT_SECONDS = 1

@@ -21,7 +21,7 @@ from ..books_of_held_messages import Books
 from ..dead_letters import keep_dead_letter, message_in
 from ..intake import is_shutting_down
 from ..message_origin import origin_of
-from ..on_rabbitmq.held_messages import entry_of
+from ..on_rabbitmq.book_entries import entry_of
 from ..pod_status import log
 from ..servers import REDIS_ERRORS
 from .faults import Fault, envelope_in, fault_in, fault_in_envelope

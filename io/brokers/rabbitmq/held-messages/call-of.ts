@@ -1,0 +1,54 @@
+import { createHash } from 'node:crypto';
+import { parsePythonJson } from '#core/base/python-json.ts';
+import { pythonRepr } from '#core/celery/python-repr.ts';
+import { beatSendingHeader, sentAgainHeader } from '#core/celery/task-message.ts';
+import { decompressedText } from '../../../compression/decompress.ts';
+import { messageId } from '../../message-text.ts';
+
+/** Together with the body, these headers tell a task from its replacement, which has the same id and retries. */
+export const tellingHeaders: readonly string[] = ['task', 'parent_id', 'replaced_task_nesting', 'eta'];
+
+/** By what the copies of a message are known (`calls.lua`). */
+export interface Call {
+  readonly id: string;
+  readonly call: string;
+  /** Differs each time that a beat sends this message. */
+  readonly sending: string | undefined;
+}
+
+interface Envelope {
+  readonly body?: unknown;
+  readonly headers?: Readonly<Record<string, unknown>> | null;
+}
+
+/** The same as `call_of` in the launcher's `book_entries.py`. A text without an id is known by `otherwise`. */
+export function callOf(text: string, otherwise: string): Call {
+  const { body, headers: given } = envelopeIn(text);
+  const headers = given ?? {};
+  const id = (textIn(headers['id']) ?? messageId(text) ?? otherwise).toWellFormed();
+  const digest = createHash('sha256').update(pythonRepr(tellingHeaders.map((name) => headers[name])));
+  digest.update(contentOf(textIn(body) ?? '', textIn(headers['compression'])));
+  // A dead letter that is sent again is another call.
+  if (sentAgainHeader in headers) digest.update(pythonRepr(headers[sentAgainHeader]));
+  const call = `${id}.${Math.trunc(Number(headers['retries'])) || 0}#${digest.digest('hex').slice(0, 16)}`;
+  return { id, call, sending: textIn(headers[beatSendingHeader])?.toWellFormed() };
+}
+
+function envelopeIn(text: string): Envelope {
+  try {
+    const { body, headers } = parsePythonJson(text) as Envelope;
+    return { body, headers: typeof headers === 'object' ? headers : null };
+  } catch {
+    return {};
+  }
+}
+
+/** A Celery worker sees only the decompressed body, and passes that on. */
+function contentOf(base64: string, compression: string | undefined): Buffer | string {
+  const bytes = Buffer.from(base64, 'base64');
+  return (compression === undefined ? undefined : decompressedText(compression, bytes)) ?? bytes;
+}
+
+function textIn(value: unknown): string | undefined {
+  return typeof value === 'string' ? value : undefined;
+}

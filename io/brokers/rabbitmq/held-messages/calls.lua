@@ -1,0 +1,72 @@
+-- What the scripts of this folder share. The workers of both runtimes call them: `message-books.ts`, and
+-- `on_rabbitmq/message_books.py` of the launcher.
+--
+-- A call is `<id>.<retries>#<digest>`: what all copies of a message have in common, and a retry, a replacement or a call
+-- with other arguments has not (`call-of.ts`). Its key says what has become of it, and is all by which a copy is known.
+-- It has three lines: one of these, a book, and a tag.
+--   Held <ways>     a worker has it, as long as that book has the tag. So what a gone worker left hides no message. The
+--                   ways are its `bookReturns` and `resultIsLast`, and `isAwaited` once a copy waits
+--   Over <seconds>  its task is over. The key expires after that time
+--   Free            its worker has passed it on
+--
+-- KEYS: the worker's book, a hash of `[message, "", queue]` by tag; and its index, the tags by time.
+-- ARGV: two JSON objects, `worker` and `request`, and then the texts of `request.messages`, which are not parsed.
+--   worker.prefix          what all keys begin with (`BrokerKeys`)
+--   worker.pod             the UID of its pod
+--   worker.results         what the keys of results begin with
+--   worker.bookReturns     if it dies, its messages come back from its book. Otherwise only RabbitMQ brings them back
+--   worker.resultIsLast    it stores a final result only when all else is done
+--   worker.runsEqualCalls  a new call runs although an equal one does. Otherwise it counts as a copy
+--   worker.olderFormat     see `older-workers.lua`
+--   request.now            optional: the time in seconds, for a book that goes by its worker's clock
+--   request.messages       each with its `tag` and its `call`, and what the script names
+
+local book, index = KEYS[1], KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local prefix = worker.prefix
+
+-- Ends the tag of a message that RabbitMQ no longer has, in a book that does not return all (`returned-by-rabbit.ts`).
+local RELEASED = '!'
+-- Only the key of a call that nobody ever takes again lasts so long: a week. As a text it need not be formatted.
+local HELD_SECONDS = '604800'
+
+local time
+local function serverTime()
+  time = time or redis.call('TIME')
+  return time
+end
+
+-- Whole seconds: Redis would parse every fraction in a small sorted set for each member that it adds.
+local function now() return request.now or serverTime()[1] end
+
+local function keyOf(message)
+  message.key = message.key or prefix .. 'arp:call:' .. message.call
+  return message.key
+end
+
+local function stateIn(text)
+  if not text then return {} end
+  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+end
+
+local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
+
+local function isOwn(state, message) return state.tag == message.tag and state.book == book end
+
+-- Nil if nobody has the call. `Book` if it would come back from its book after a death, otherwise `RabbitMQ`.
+local function keeperOf(state)
+  if not state.isHeld then return nil end
+  if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+  return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+end
+
+--include older-workers.lua
+
+local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
+  .. '\n' .. book .. '\n'
+
+local function noteHeld(message)
+  redis.call('SET', keyOf(message), heldHere .. message.tag, 'EX', HELD_SECONDS)
+  older.noteHeld(message)
+end

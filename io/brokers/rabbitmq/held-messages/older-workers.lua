@@ -1,0 +1,79 @@
+-- FOR WORKERS OF 0.3.0 AND BEFORE, which know no keys of calls. Each runtime had keys of its own, and
+-- `worker.olderFormat` names those that this worker reads and writes as well. Once no such worker can be on a queue,
+-- delete this file, every use of `older`, and the two keys in `sample-etas.ts`.
+--
+--   older.notes      optional: a key without which `isOver` is false for a first delivery
+--   older.verdictOf  `Copy` or `Held` if an older worker has the message
+--   older.isOver     whether an older worker has noted its task as over
+--   older.callAnew   a new call with its id has come
+--   older.noteHeld, older.noteFinished
+
+local older = {}
+
+if worker.olderFormat == 'Attempts' then
+  -- `<retries>.<id>` leads to a tag in `unacked`, or to the second at which the task was over. Newer workers write the
+  -- same under `<retries>.<id>#`, which tells their entries from those that may stand for another call.
+  local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
+  local function namesOf(message)
+    if not message.attempt then
+      local id, retries = string.match(message.call, '^(.*)%.([^.]*)#')
+      message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id .. '#'
+    end
+    return message.attempt, message.ofNewer
+  end
+  older.notes = retried
+  function older.verdictOf(message)
+    local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
+    return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+  end
+  function older.isOver(message)
+    local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
+    return at and at ~= ofNewer
+  end
+  function older.callAnew(message, isPlain)
+    if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
+  end
+  function older.noteHeld(message)
+    local attempt, ofNewer = namesOf(message)
+    redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
+  end
+  function older.noteFinished(message, hasRun)
+    local attempt, ofNewer = namesOf(message)
+    if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
+    if message.overSeconds < RETRIED_SECONDS then return end
+    local second = serverTime()[1]
+    redis.call('ZADD', retried, second, attempt, second, ofNewer)
+    redis.call('ZREMRANGEBYSCORE', retried, 0, second - RETRIED_SECONDS)
+    redis.call('EXPIRE', retried, RETRIED_SECONDS)
+  end
+else
+  -- `Done`: a worker has a message if any book has its tag. The call leads to the time until which its task is over.
+  -- 0.2.0 knows only the bare tag, and `<tag>#` says that the bare tag is not from such a worker.
+  local done = prefix .. 'arp:done'
+  function older.verdictOf(message)
+    if not message.isAgain then return nil end
+    for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+      local other = prefix .. 'unacked:' .. name
+      local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      if count > 0 then return 'Held' end
+    end
+  end
+  function older.isOver(message)
+    if not message.isAgain then return false end
+    local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
+    local function has(at) return (tonumber(times[at]) or 0) > request.now end
+    return has(1) or (has(2) and not has(3))
+  end
+  function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
+  function older.noteHeld(message)
+    if message.isAgain then older.callAnew(message) end
+  end
+  function older.noteFinished(message)
+    if message.overSeconds == 0 then return end
+    -- Whole seconds: Redis parses every score of a small sorted set for each member that it adds, but no integers.
+    local untilTime = string.format('%d', request.now + message.overSeconds + 1)
+    -- It is enough that one call in sixteen clears up.
+    if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
+    redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
+  end
+end

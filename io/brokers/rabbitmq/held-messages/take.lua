@@ -1,0 +1,140 @@
+-- Says for each message that RabbitMQ has delivered whether its task may begin, and if so enters it into the worker's
+-- book. A repeated request changes nothing. `calls.lua` has the keys and `worker`; the texts are the book's entries.
+--
+--   message.queue, .id
+--   message.isAgain         it may have been delivered, or sent, before
+--   message.endsWithResult  its task has nothing to do after its result, such as a report to a chord
+--   message.sending         optional: differs each time that a beat sends one message. Only the first to arrive runs
+--   message.knownCopies     after `Unsure`: its `copies`
+--   message.knowsLoss       after `Lost`
+-- A message with nothing but a queue asks only whether a task of that queue may begin.
+--
+-- Returns a JSON list with an object for each message. Its `verdict` is one of these:
+--   Run        it is in the book
+--   Withdrawn  the same, but its task was cancelled
+--   Copy       another worker has it, and it comes back if that worker dies. Drop this one
+--   Held       another worker has it, and after a death it would come back only as this one. Keep it, and ask again
+--   Ended      its task is over. Drop it
+--   Shut       the rules of its queue allow no task now, or the pod rests. Look again after `againMs`
+--   Lost       a worker died with it. Put `headers` into the message, and ask again
+--   Unsure     a first delivery, although an equal call has run. It is a new call if RabbitMQ still answers on its
+--              channel: then ask again. Otherwise its connection broke, and its copy has overtaken it
+
+--include ../../queue-rules.lua
+--include calls.lua
+
+-- For so long a first delivery is compared with the copies that have begun.
+local COPIES_SECONDS = 600
+local SENDING_SECONDS = 86400
+
+local rules, marks, rest = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
+local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. message.call end
+local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
+
+-- Most messages meet none of the keys that could stop them, and one command finds that out.
+local function isPlain(message)
+  if message.isAgain or message.sending then return false end
+  local key = keyOf(message)
+  local result = worker.resultIsLast and worker.results .. message.id or key
+  return redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key) == 0
+end
+
+local function isSecondSending(message)
+  if not message.sending then return false end
+  local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(message.call, '^(.*)#')
+  return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
+end
+
+-- A result counts only for a worker that stores it last: the one that asks, or the one that had the call.
+local function hasFinalResult(message, state)
+  if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
+  local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+  return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
+end
+
+local function refusalOfCopy(message, state, keeper)
+  if keeper == 'RabbitMQ' then
+    if not says(state, 'isAwaited') then
+      redis.call('SET', keyOf(message), 'Held' .. state.ways .. ' isAwaited\n' .. state.book .. '\n' .. state.tag, 'KEEPTTL')
+    end
+    return {verdict = 'Held'}
+  end
+  if keeper then return {verdict = 'Copy'} end
+  local ofOlder = older.verdictOf(message)
+  if ofOlder then return {verdict = ofOlder} end
+  if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
+    redis.call('DEL', lossKeyOf(message))
+    return {verdict = 'Ended'}
+  end
+  local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
+  if headers then return {verdict = 'Lost', headers = headers} end
+end
+
+local function refusalOfFirst(message, state, keeper)
+  local ofOlder = older.verdictOf(message)
+  if ofOlder or (keeper and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
+  local copies = tonumber(redis.call('GET', copiesKeyOf(message)) or 0)
+  local mayBeOvertaken = copies > (message.knownCopies or 0)
+    or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
+  if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
+  -- If this call has to go back to its queue, the end of the earlier one must not stop it.
+  if state.over then redis.call('DEL', keyOf(message)) end
+  older.callAnew(message)
+end
+
+local function refusalOfQueue(queue)
+  if redis.call('EXISTS', rest) == 1 then return {verdict = 'Shut', againMs = PAUSED_MS} end
+  local starts, againMs = startsOf(rules, queue, serverTime())
+  if starts <= 0 then return {verdict = 'Shut', againMs = againMs} end
+end
+
+local taken, mayRun = {}, {verdict = 'Run'}
+local function enter(message, entry)
+  redis.call('HSET', book, message.tag, entry)
+  redis.call('ZADD', index, now(), message.tag)
+  taken[message.queue] = (taken[message.queue] or 0) + 1
+end
+
+local function takePlain(message, entry)
+  local ofOlder = older.verdictOf(message)
+  if ofOlder then return {verdict = ofOlder} end
+  older.callAnew(message, true)
+  enter(message, entry)
+  noteHeld(message)
+  return mayRun
+end
+
+local function takeWithCare(message, entry)
+  local state = stateIn(redis.call('GET', keyOf(message)))
+  -- A message that was returned through Redis is in the book already, and has its place.
+  local isInBook = redis.call('HEXISTS', book, message.tag) == 1
+  local isRepeated = isInBook and state.isHeld and isOwn(state, message)
+  if not isRepeated then
+    if isSecondSending(message) then return {verdict = 'Ended'} end
+    local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
+      or (not isInBook and refusalOfQueue(message.queue))
+    if refusal then return refusal end
+    if not isInBook then
+      enter(message, entry)
+      noteStarts(rules, message.queue, serverTime(), book, {message.tag})
+    end
+    noteHeld(message)
+    if message.isAgain then
+      redis.call('DEL', lossKeyOf(message))
+      redis.call('INCR', copiesKeyOf(message))
+      redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
+    end
+  end
+  return {verdict = redis.call('ZSCORE', marks, message.id) and 'Withdrawn' or 'Run'}
+end
+
+local answers = {}
+for at, message in ipairs(request.messages) do
+  if not message.tag then
+    answers[at] = refusalOfQueue(message.queue) or mayRun
+  else
+    answers[at] = (isPlain(message) and takePlain or takeWithCare)(message, ARGV[at + 2])
+  end
+end
+for queue, count in pairs(taken) do countTaken(rules, queue, count) end
+return cjson.encode(answers)

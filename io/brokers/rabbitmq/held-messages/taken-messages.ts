@@ -1,0 +1,90 @@
+import { ChurnMap } from '#core/base/churn-map.ts';
+import { processTimers } from '../../../process-timers.ts';
+import type { AmqpDelivery, AmqpFeed, AmqpTransport } from '../amqp-transport.ts';
+import { callOf, type Call } from './call-of.ts';
+import { MessageBooks, overSeconds, type MessageBooksOptions, type TaggedMessage } from './message-books.ts';
+import { RecentEnds } from './recent-ends.ts';
+
+export interface Taken extends TaggedMessage {
+  /** Absent if the message was returned earlier, so that only Redis had it. */
+  readonly delivery?: AmqpDelivery;
+  readonly atMs: number;
+}
+
+export interface TakenMessagesOptions extends MessageBooksOptions {
+  readonly transport: Pick<AmqpTransport, 'feed'>;
+  readonly queues: readonly string[];
+}
+
+/** The messages that belong to this worker, or will once Redis has recorded them. Tells both servers when one leaves. */
+export class TakenMessages {
+  readonly books: MessageBooks;
+  readonly feed: AmqpFeed;
+  readonly byTag: ChurnMap<string, Taken> = new ChurnMap();
+  readonly #recent = new RecentEnds();
+
+  constructor(options: TakenMessagesOptions) {
+    this.books = new MessageBooks(options);
+    this.feed = options.transport.feed(options.queues, () => {
+      this.note(this.#recent.takeAll(), overSeconds.unheard).catch(() => undefined);
+    });
+  }
+
+  add(message: Omit<Taken, 'atMs' | keyof Call>): Taken {
+    const taken = { ...message, ...callOf(message.text, message.tag), atMs: processTimers.nowMs() };
+    this.byTag.set(message.tag, taken);
+    return taken;
+  }
+
+  find(tag: string | undefined): readonly Taken[] {
+    const taken = this.byTag.get(tag ?? '');
+    return taken === undefined ? [] : [taken];
+  }
+
+  /** For messages that have left the book. `over`: those whose tasks are over. The others have gone elsewhere. */
+  release(done: readonly Taken[], over?: ReadonlySet<Taken>): void {
+    const finished = done.map((each) => {
+      const { tag, call } = each;
+      this.byTag.delete(tag);
+      if (over?.has(each) !== true) return { tag, call, overSeconds: overSeconds.notOver };
+      this.#recent.add(each);
+      return { tag, call, overSeconds: this.isAtRabbit(each) ? overSeconds.usual : overSeconds.unheard };
+    });
+    this.answer(done, 'Done');
+    // If this fails, the call still has no holder, since its tag is gone.
+    this.books.finish(finished).catch(() => undefined);
+  }
+
+  /** Notes for how long the tasks of these messages are over. */
+  note(messages: readonly Pick<Taken, 'tag' | 'call'>[], seconds: number): Promise<void> {
+    return this.books.finish(messages.map(({ tag, call }) => ({ tag, call, overSeconds: seconds })));
+  }
+
+  /** See `RabbitConsumer.findLost`. */
+  async findLost(tags: readonly string[]): Promise<readonly string[]> {
+    const asked = tags.flatMap((tag) => this.find(tag));
+    const kept = new Set(await this.books.keep(asked));
+    this.release(asked.filter((each) => !kept.has(each)));
+    // Redis may have recorded a message again whose task has ended by now. Nobody would ever release it.
+    const ended = [...kept].filter(({ tag }) => !this.byTag.has(tag));
+    const leaving = ended.map(({ tag, call }) => ({ tag, call, overSeconds: overSeconds.notOver, leavesBook: true }));
+    await this.books.finish(leaving).catch(() => undefined);
+    return tags.filter((tag) => !this.byTag.has(tag));
+  }
+
+  isAtRabbit({ delivery }: Taken): boolean {
+    return delivery !== undefined && this.feed.has(delivery);
+  }
+
+  /** `Done`: RabbitMQ forgets these messages. `Back`: it has them again. The second time nothing happens. */
+  answer(messages: readonly Taken[], how: 'Done' | 'Back'): void {
+    const deliveries = messages.flatMap(({ delivery }) => delivery ?? []);
+    if (deliveries.length > 0) this.feed.release(deliveries, how);
+  }
+
+  /** Resolves when RabbitMQ has heard which messages are done. So their acknowledgements are not in doubt. */
+  close(): Promise<void> {
+    this.#recent.takeAll();
+    return this.feed.close();
+  }
+}

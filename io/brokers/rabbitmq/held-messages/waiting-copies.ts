@@ -1,0 +1,49 @@
+import { processTimers, rest } from '../../../process-timers.ts';
+
+const ASK_AGAIN_MS = 500;
+/** A worker that has not asked by then is full, or rests. Another one may have room. */
+const GIVE_BACK_MS = 2_000;
+
+/** Messages that must neither run nor be dropped, because only they would be left if their worker died. */
+export class WaitingCopies<Message> {
+  /** The oldest first. */
+  readonly #waiting = new Map<Message, { readonly dueMs: number; readonly cancel: () => void }>();
+  readonly #giveBack: (message: Message) => void;
+
+  constructor(giveBack: (message: Message) => void) {
+    this.#giveBack = giveBack;
+  }
+
+  get isEmpty(): boolean {
+    return this.#waiting.size === 0;
+  }
+
+  add(message: Message): void {
+    const cancel = processTimers.after(GIVE_BACK_MS, () => {
+      this.#waiting.delete(message);
+      this.#giveBack(message);
+    });
+    this.#waiting.set(message, { dueMs: processTimers.nowMs() + ASK_AGAIN_MS, cancel });
+  }
+
+  /** Removes and returns those about which to ask again now. */
+  takeDue(most: number, nowMs = processTimers.nowMs()): readonly Message[] {
+    const due = [...this.#waiting].filter(([, { dueMs }]) => dueMs <= nowMs).slice(0, most);
+    for (const [message, { cancel }] of due) {
+      cancel();
+      this.#waiting.delete(message);
+    }
+    return due.map(([message]) => message);
+  }
+
+  /** Resolves when the first is due, or when the signal aborts. */
+  async untilDue(signal: AbortSignal): Promise<void> {
+    const [first] = this.#waiting.values();
+    const ms = Math.max(0, (first?.dueMs ?? 0) - processTimers.nowMs());
+    await rest(processTimers, Math.ceil(ms), signal).catch(() => undefined);
+  }
+
+  clear(): void {
+    this.takeDue(Infinity, Infinity);
+  }
+}

@@ -1,0 +1,59 @@
+"""A message of RabbitMQ as the books have it: its tag, its call and its entry."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from base64 import b64encode
+from typing import Any
+
+from kombu.message import Message
+
+from ..shared_with_operator import SENT_AGAIN_HEADER, TELLING_HEADERS
+
+
+def tag_of(message: Message) -> str:
+    """Celery's retries have the same id, and are messages of their own. In protocol 1 the body has both values."""
+    body = message._decoded_cache  # Empty if the body cannot be read.
+    said = {**body, **message.headers} if isinstance(body, dict) else message.headers
+    return '{}.{}'.format(said.get('id'), said.get('retries') or 0)
+
+
+def call_of(message: Message) -> str:
+    """What all copies of a message have in common. The same as in `io/brokers/rabbitmq/held-messages/call-of.ts`."""
+    digest = hashlib.sha256(repr([message.headers.get(name) for name in TELLING_HEADERS]).encode())
+    digest.update(_body_of(message))
+    if SENT_AGAIN_HEADER in message.headers:  # A dead letter that is sent again is another call.
+        digest.update(repr(message.headers[SENT_AGAIN_HEADER]).encode())
+    return f'{tag_of(message)}#{digest.hexdigest()[:16]}'
+
+
+def sendable_headers(message: Message) -> dict[str, Any]:
+    """The headers that fit `message.body`, which kombu has decompressed if it could. RabbitMQ counts returns anew."""
+    stale = ('x-delivery-count', 'x-acquired-count', *([] if message.errors else ['compression']))
+    return {name: value for name, value in message.headers.items() if name not in stale}
+
+
+def entry_of(message: Message, queue: str) -> str:
+    """The message as it would be on Redis, which is what the operator reads."""
+    names = ('correlation_id', 'reply_to', 'priority')
+    properties = {
+        'priority': 0,
+        **{name: message.properties[name] for name in names if message.properties.get(name) is not None},
+        'delivery_mode': 2,
+        'body_encoding': 'base64',
+        'delivery_tag': tag_of(message),
+        'delivery_info': {'exchange': '', 'routing_key': queue},
+    }
+    payload = {
+        'body': b64encode(_body_of(message)).decode(),
+        'content-type': message.content_type,
+        'content-encoding': message.content_encoding,
+        'headers': sendable_headers(message),
+        'properties': properties,
+    }
+    return json.dumps([payload, '', queue], default=str)
+
+
+def _body_of(message: Message) -> bytes:
+    return message.body.encode() if isinstance(message.body, str) else bytes(message.body)

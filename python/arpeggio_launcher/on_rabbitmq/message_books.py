@@ -1,0 +1,213 @@
+"""Records in Redis which messages of RabbitMQ this worker has, with the scripts that TypeScript workers call too.
+
+They are in `io/brokers/rabbitmq/held-messages/`, and explain their requests and answers.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import re
+import threading
+import time
+from dataclasses import dataclass
+from enum import Enum
+from typing import Any, Iterable, NamedTuple
+
+from kombu.message import Message
+
+from .. import shared_with_operator as shared
+from ..books_of_held_messages import Books
+from ..servers import REDIS_ERRORS
+from ..suspects.losses import count_in
+from .book_entries import call_of, entry_of, tag_of
+
+# Ends the tag of a message that RabbitMQ no longer has.
+RELEASED = '!'
+ENDS_WITHOUT_CHORD = re.compile(rb'"chord":\s*null\s*}\s*]\s*$')
+
+
+class Verdict(Enum):
+    RUN = 'Run'
+    WITHDRAWN = 'Withdrawn'
+    COPY = 'Copy'
+    HELD = 'Held'
+    ENDED = 'Ended'
+    SHUT = 'Shut'
+    UNSURE = 'Unsure'
+
+    @property
+    def is_entered(self) -> bool:
+        return self in (Verdict.RUN, Verdict.WITHDRAWN)
+
+
+class Answer(NamedTuple):
+    verdict: Verdict
+    again_ms: int = 0
+    copies: int = 0
+
+
+@dataclass
+class Held:
+    call: str
+    queue: str
+    entry: str
+    is_released: bool = False
+    # The operator has taken this worker for gone, and emptied its books.
+    is_returned: bool = False
+
+
+class Finished(NamedTuple):
+    message: dict[str, Any]
+    # The message for the operator to send, if any.
+    text: str = ''
+
+
+class MessageBooks:
+    """Celery's loop and the lease call this. Methods raise `REDIS_ERRORS`, unless they say otherwise."""
+
+    def __init__(self, books: Books, pod_uid: str, start_of_results: str) -> None:
+        self._books = books
+        self._take = books.client.register_script(shared.TAKE_FROM_RABBIT_LUA)
+        self._finish = books.client.register_script(shared.FINISH_ON_RABBIT_LUA)
+        self._keep = books.client.register_script(shared.KEEP_ON_RABBIT_LUA)
+        worker = {'prefix': books.prefix, 'pod': pod_uid, 'results': start_of_results}
+        self._worker = json.dumps({**worker, 'runsEqualCalls': True, 'olderFormat': 'Done'})
+        # What this worker really has, by tag.
+        self._held: dict[str, Held] = {}
+        # What Redis has yet to hear. It comes before any other request, which may be about the same tag.
+        self._finished: list[Finished] = []
+        self._lock = threading.RLock()
+
+    def has(self, tag: str) -> bool:
+        return tag in self._held
+
+    def enter(self, message: Message, queue: str, known_copies: int | None = None) -> Answer:
+        """If the task may run, the headers of its message say afterwards what happened to it before."""
+        tag, call = tag_of(message), call_of(message)
+        asked = {'tag': tag, 'call': call, 'id': tag.rpartition('.')[0], 'queue': queue, **_arrival_of(message)}
+        if known_copies is not None:
+            asked['knownCopies'] = known_copies
+        with self._lock:
+            self.tell_finished()
+            entry = entry_of(message, queue)
+            answer = self._ask_to_take(asked, entry)
+            if answer['verdict'] == 'Lost':
+                message.headers.update(json.loads(answer['headers']))
+                entry = entry_of(message, queue)
+                answer = self._ask_to_take({**asked, 'knowsLoss': True}, entry)
+            verdict = Verdict(answer['verdict'])
+            if verdict.is_entered:
+                self._held[tag] = Held(call, queue, entry)
+        return Answer(verdict, answer.get('againMs', 0), answer.get('copies', 0))
+
+    def look_at(self, queue: str) -> Answer:
+        """Whether a task of this queue could begin now."""
+        (answer,) = json.loads(self._run(self._take, [{'queue': queue}], []))
+        return Answer(Verdict(answer['verdict']), answer.get('againMs', 0))
+
+    def release(self, tag: str) -> None:
+        """Notes that from now on only the books have the message of a task that still runs."""
+        with self._lock:
+            held = self._held[tag]
+            asked = {'tag': tag, 'call': held.call, 'queue': held.queue, 'isReleasing': True}
+            self._run(self._keep, [asked], [held.entry])
+            held.is_released, held.is_returned = True, False
+
+    def finish(self, tag: str, over_seconds: int) -> None:
+        """`over_seconds`: for how long a copy must not run; 0 if the task is to run again. Never raises."""
+        with self._lock:
+            held = self._held.pop(tag)
+            text = _sendable(held.entry) if held.is_released and not over_seconds else ''
+            self._finished.append(Finished(_leaving(tag, held.call, over_seconds), text))
+            with contextlib.suppress(*REDIS_ERRORS):
+                self.tell_finished()
+
+    def prolong(self, ended: Iterable[tuple[str, str]], over_seconds: int) -> None:
+        """For the tags and calls of tasks that are over. Never raises."""
+        with self._lock, contextlib.suppress(*REDIS_ERRORS):
+            messages = [{'tag': tag, 'call': call, 'overSeconds': over_seconds} for tag, call in ended]
+            self._finished += [Finished(each) for each in messages if not self.has(str(each['tag']))]
+            self.tell_finished()
+
+    def call_under(self, tag: str) -> str:
+        return self._held[tag].call
+
+    def tell_finished(self) -> None:
+        with self._lock:
+            if self._finished:
+                messages, texts = zip(*self._finished)
+                self._run(self._finish, messages, texts)
+                self._finished = []
+
+    def compare(self) -> None:
+        """Makes the books say what this worker has. A Redis may have lost its last writes, or all its data."""
+        with self._lock:
+            self.tell_finished()
+            recorded = {tag.decode() for tag in self._books.client.hkeys(self._books.messages_key)}
+            self._finished += [self._ended_unheard(tag) for tag in recorded if not self.has(tag.rstrip(RELEASED))]
+            self.tell_finished()
+            lacking = {
+                tag: held
+                for tag, held in self._held.items()
+                if not held.is_returned and (tag + RELEASED if held.is_released else tag) not in recorded
+            }
+            if lacking:
+                self._enter_again(lacking)
+
+    def _ended_unheard(self, tag: str) -> Finished:
+        """Redis has lost the end of a task, and probably its result. If anybody waits for that, it runs again."""
+        entry = self._books.entry_of(tag).decode()
+        headers = json.loads(entry)[0]['headers'] if entry else {}
+        is_awaited = bool(entry) and (not headers.get('ignore_result') or headers.get('group'))
+        return Finished({'tag': tag.rstrip(RELEASED), 'leavesBook': True}, _sendable(entry) if is_awaited else '')
+
+    def _enter_again(self, lacking: dict[str, Held]) -> None:
+        messages = [
+            {'tag': tag, 'call': held.call, 'queue': held.queue, 'isReleased': held.is_released}
+            for tag, held in lacking.items()
+        ]
+        are_kept = json.loads(self._run(self._keep, messages, [held.entry for held in lacking.values()]))
+        for held, is_kept in zip(lacking.values(), are_kept):
+            held.is_returned = not is_kept
+
+    def _ask_to_take(self, asked: dict[str, Any], entry: str) -> dict[str, Any]:
+        try:
+            answers: list[dict[str, Any]] = json.loads(self._run(self._take, [asked], [entry]))
+        except REDIS_ERRORS:
+            # Perhaps only the answer was lost. Then every copy would wait for this worker.
+            self._finished.append(Finished(_leaving(asked['tag'], asked['call'], 0)))
+            raise
+        return answers[0]
+
+    def _run(self, script: Any, messages: Iterable[dict[str, Any]], texts: Iterable[str]) -> Any:
+        request = json.dumps({'now': round(time.time(), 3), 'messages': list(messages)}, ensure_ascii=False)
+        return script(keys=[self._books.messages_key, self._books.index_key], args=[self._worker, request, *texts])
+
+
+def may_be_copy(message: Message) -> bool:
+    """The operator marks a message that it sends again in its headers, since RabbitMQ takes it for a new one."""
+    deliveries = count_in(message.headers, shared.DELIVERIES_HEADER)
+    is_sent_again = deliveries == 0 or (deliveries is not None and message.headers.get('redelivered') is True)
+    return bool(message.delivery_info.get('redelivered')) or is_sent_again
+
+
+def _arrival_of(message: Message) -> dict[str, Any]:
+    sending = message.headers.get(shared.BEAT_SENDING_HEADER)
+    arrival: dict[str, Any] = {'sending': sending} if isinstance(sending, str) else {}
+    if may_be_copy(message):
+        end = message.body[-100:]
+        has_no_chord = ENDS_WITHOUT_CHORD.search(end.encode() if isinstance(end, str) else bytes(end))
+        arrival.update(isAgain=True, endsWithResult=bool(has_no_chord))
+    return arrival
+
+
+def _leaving(tag: str, call: str, over_seconds: int) -> dict[str, Any]:
+    return {'tag': tag, 'call': call, 'overSeconds': over_seconds, 'leavesBook': True}
+
+
+def _sendable(entry: str) -> str:
+    """RabbitMQ may have the message as well, so it says that it may be a copy."""
+    message = json.loads(entry)[0]
+    message['headers'][shared.SENT_ANEW_HEADER] = True
+    return json.dumps(message)

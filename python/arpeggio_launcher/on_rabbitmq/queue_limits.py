@@ -1,0 +1,34 @@
+"""Remembers which queues let no task begin now, so that the worker does not listen to them."""
+
+from __future__ import annotations
+
+import time
+
+from ..orders import Orders
+from .message_books import MessageBooks, Verdict
+
+
+class QueueLimits:
+    def __init__(self, books: MessageBooks, orders: Orders) -> None:
+        self._books = books
+        self._orders = orders
+        self._shut_until: dict[str, float] = {}
+
+    def has_rules(self, queue: str) -> bool:
+        return queue in self._orders.queue_rules
+
+    def note_shut(self, queue: str, again_ms: int) -> None:
+        self._shut_until[queue] = time.monotonic() + again_ms / 1000
+
+    def may_begin(self, queue: str) -> bool:
+        """A queue may be shut before the next report brings its rules, or the order to rest."""
+        if not self.has_rules(queue) and queue not in self._shut_until:
+            return True
+        if time.monotonic() < self._shut_until.get(queue, 0):
+            return False
+        answer = self._books.look_at(queue)
+        if answer.verdict is Verdict.SHUT:
+            self.note_shut(queue, answer.again_ms)
+            return False
+        self._shut_until.pop(queue, None)
+        return True

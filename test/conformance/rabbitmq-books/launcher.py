@@ -1,0 +1,104 @@
+"""Lets a test call the launcher's code for RabbitMQ's books, today's and a released one: a JSON line in, one out."""
+
+import base64
+import json
+import sys
+import tempfile
+import zlib
+from importlib import import_module
+from pathlib import Path
+
+from kombu.message import Message
+from redis import Redis
+
+from arpeggio_launcher.books_of_held_messages import Books
+from arpeggio_launcher.on_rabbitmq.book_entries import tag_of
+from arpeggio_launcher.on_rabbitmq.message_books import MessageBooks, Verdict
+from arpeggio_launcher.pod import Pod
+from arpeggio_launcher.servers import REDIS_ERRORS
+
+
+def unpack_released(launcher_file, folder):
+    packed = ''.join(Path(launcher_file).read_text().split('\n\f\n')[1:])
+    for path, source in json.loads(zlib.decompress(base64.b64decode(packed))).items():
+        if path.startswith('arpeggio_launcher/'):
+            file = Path(folder, path.replace('arpeggio_launcher', 'released', 1))
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text(source)
+    sys.path.append(folder)
+
+
+def delivered(text, queue, is_again):
+    envelope = json.loads(text)
+    return Message(
+        base64.b64decode(envelope['body']),
+        content_type=envelope['content-type'],
+        content_encoding=envelope['content-encoding'],
+        headers=envelope['headers'],
+        delivery_info={'redelivered': is_again, 'arpeggio_queue': queue},
+    )
+
+
+def books_of(kind, url, pod_uid, prefix):
+    client = Redis.from_url(url)
+    start = client.incr(f'{prefix}arp:i:{pod_uid}')
+    books = kind(client, prefix, Pod({'ARPEGGIO_POD_UID': pod_uid}), start, json.dumps({'broker': 'RabbitMQ'}))
+    client.hset(*books.enlisting)
+    return books
+
+
+class Current:
+    def __init__(self, url, pod_uid, prefix):
+        self.books = books_of(Books, url, pod_uid, prefix)
+        self.record = MessageBooks(self.books, pod_uid, 'celery-task-meta-')
+
+    def take(self, text, queue, is_again, is_channel_dead):
+        message = delivered(text, queue, is_again)
+        answer = self.record.enter(message, queue)
+        if answer.verdict is Verdict.UNSURE:
+            if is_channel_dead:
+                return 'Ended'
+            answer = self.record.enter(message, queue, answer.copies)
+        return answer.verdict.value
+
+    def finish(self, text, seconds):
+        self.record.finish(tag_of(delivered(text, '', False)), seconds)
+
+    def release(self, text):
+        self.record.release(tag_of(delivered(text, '', False)))
+
+    def compare(self):
+        self.books.client.hsetnx(*self.books.enlisting)  # As the report before it does.
+        self.record.compare()
+
+
+class Released:
+    def __init__(self, url, pod_uid, prefix):
+        self.books = books_of(import_module('released.books_of_held_messages').Books, url, pod_uid, prefix)
+        self.held = import_module('released.on_rabbitmq.held_messages').HeldMessages(self.books, 10)
+        self.messages = {}
+
+    def take(self, text, queue, is_again, _is_channel_dead):
+        message = self.messages[text] = delivered(text, queue, is_again)
+        verdict = self.held.judge(message, False).value
+        verdict = self.held.enter(message, queue).value if verdict == 'Run' else verdict
+        return 'Ended' if verdict == 'Done' else verdict
+
+    def finish(self, text, seconds):
+        self.held.remove(self.messages[text], seconds)
+
+
+with tempfile.TemporaryDirectory() as folder:
+    unpack_released(sys.argv[1], folder)
+    workers = {}
+    for line in sys.stdin:
+        name, method, *values = json.loads(line)
+        try:
+            if method in ('Current', 'Released'):
+                workers[name] = globals()[method](*values)
+                answer = {'value': workers[name].books.messages_key}
+            else:
+                answer = {'value': getattr(workers[name], method)(*values)}
+        except REDIS_ERRORS as error:
+            answer = {'error': str(error)}
+        print(json.dumps(answer), flush=True)
