@@ -229,6 +229,7 @@ export const settingsSafeReasons = {
     'The app lists a queue that has no TaskQueue, or sends tasks to one. There they wait, and no pool starts for them.',
   OptionRefused: 'The workers have an option that celery.args may not have, such as --beat; the message names it.',
   CeleryUntested: 'The image has a newer Celery than those with which pools are tested. The status is Unknown.',
+  PoolTypeDiffers: 'Nothing is unsafe. The workers run the worker_pool of the app, and not prefork as the spec says.',
   SettingsDormant:
     'Nothing is unsafe. The app has settings that need late acknowledgement, and does not ask for that itself.',
   SettingsUnknown: 'Nothing is known to be unsafe. The app has settings that Arpeggio does not know.',

@@ -28,6 +28,7 @@ PREFIX_KEYS = {'broker_transport_options': 'keyPrefix', 'result_backend_transpor
 
 class AppSettings:
     def __init__(self, pod: Pod, servers: Servers, books_name: str) -> None:
+        self._pod = pod
         self._servers = servers
         self.replaced = {**_for_delivery(pod, servers), **_for_broker(servers)}
         # Dictionaries of which the application keeps its other entries.
@@ -57,10 +58,15 @@ class AppSettings:
 
     def put_into_app(self, sender: Celery, **_: object) -> None:
         """Before the modules with tasks are imported, one of which may still say how the app itself acknowledges."""
-        self._put(sender.conf, {key: value for key, value in self.replaced.items() if key != 'task_acks_late'})
+        later = ('task_acks_late', 'broker_heartbeat')
+        self._put(sender.conf, {key: value for key, value in self.replaced.items() if key not in later})
 
     def put(self, conf: Settings, **_: object) -> None:
         self.own_acks_late = bool(conf.task_acks_late)
+        if self._pod.pool_type == 'solo':  # It is silent while it runs a task.
+            self.replaced.pop('broker_heartbeat', None)
+            self.in_pool.pop('broker_heartbeat', None)
+            self.differing.discard('broker_heartbeat')
         self._put(conf, self.replaced)
 
     def _put(self, conf: Settings, replaced: dict[str, Any]) -> None:
@@ -150,8 +156,7 @@ def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
         'worker_enable_prefetch_count_reduction': False,
         'worker_eta_task_limit': None,
     }
-    # A worker of the pool solo is silent while it runs a task.
-    if servers.is_rabbitmq and pod.pool_type != 'solo':
+    if servers.is_rabbitmq:
         settings['broker_heartbeat'] = 30
     return settings
 

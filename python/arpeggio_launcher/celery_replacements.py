@@ -13,6 +13,7 @@ hook `Task.Request` is used in `endings/`.
 
 from __future__ import annotations
 
+import functools
 from typing import Iterator
 
 from celery.worker import control, strategy
@@ -81,8 +82,7 @@ def _in_every_worker(parts: WorkerParts) -> Iterator[Replacement]:
     yield change('celery.app.task:Task.acks_late', lambda _: parts.pod.acks_late)
     yield wrap('celery.worker.consumer:Consumer.create_task_handler', restore_task_names)
     yield wrap('celery.worker.worker:WorkController._process_task', parts.admission.admit)
-    if parts.pod.pool_type != 'prefork':
-        yield wrap('celery.concurrency.base:BasePool.apply_async', end_whatever_escapes)
+    yield wrap('celery.concurrency.base:BasePool.apply_async', functools.partial(end_whatever_escapes, parts.pod))
     for name in ('active_requests', 'reserved_requests', 'revoked', 'total_count', 'should_stop', 'should_terminate'):
         yield rely_on(f'celery.worker.state:{name}')
     yield rely_on('celery.worker.state:task_ready')

@@ -16,7 +16,7 @@ from celery.app.utils import Settings
 from .address_settings import URL_SETTINGS, is_same_address
 from .pod import Pod
 from .pod_status import log
-from .pool_type import keeps_own_pool, type_of
+from .pool_type import type_of
 from .shared_with_operator import KNOWN_SETTINGS, NEWEST_CELERY, REPLACED_SETTINGS
 
 DICTIONARIES = ('broker_transport_options', 'result_backend_transport_options')
@@ -41,12 +41,15 @@ def replaced_in(conf: Settings, in_pool: Mapping[str, Any]) -> set[str]:
 
 def notices_of(app: Celery, pod: Pod, replaced: set[str], app_acks_late: bool) -> dict[str, list[str]]:
     """By the reasons of `core/celery/settings/setting-notices.ts`."""
-    unknown, own_pool = set(_unknown_in(app.conf)), app.conf.worker_pool
-    if keeps_own_pool(pod, own_pool):
-        unknown, replaced = unknown | {'worker_pool'}, replaced - {'worker_pool'}
+    unknown, is_other_pool = set(_unknown_in(app.conf)), pod.pool_type != pod.pool_in_spec
+    if pod.pool_in_spec == 'prefork' and type_of(app.conf.worker_pool) is None:
+        unknown.add('worker_pool')
+    if is_other_pool or 'worker_pool' in unknown:
+        replaced = replaced - {'worker_pool'}
     is_newer = tuple(celery.VERSION[:2]) > tuple(map(int, NEWEST_CELERY.split('.')))
     found = {
         'SettingsDormant': set(_dormant_in(app, app_acks_late)) if pod.acks_late else set(),
+        'PoolTypeDiffers': {pod.pool_type} if is_other_pool else set(),
         'CeleryUntested': {celery.__version__} if is_newer else set(),
         'SettingsUnknown': unknown,
         'SettingsReplaced': replaced,
@@ -65,6 +68,8 @@ def log_notices(notices: Mapping[str, list[str]]) -> None:
         log(f'it is not known what {name} of the app would do in a pool: it stays as it is')
     for name in notices.get('SettingsDormant', []):
         log(f'{name} needs task_acks_late in the app: the late acknowledgement of the pool runs no task again for it')
+    for name in notices.get('PoolTypeDiffers', []):
+        log(f'worker_pool of the app wins over spec.celery.pool, as in Celery: the worker runs {name}')
     for name in notices.get('OptionRefused', []):
         log(f'the worker has the option {name}, which contradicts its pool: take it out')
     for release in notices.get('CeleryUntested', []):

@@ -1,10 +1,11 @@
-"""Makes `celery.pool` count. Celery lets `worker_pool` of the app win over `--pool prefork`."""
+"""Finds the pool that really runs: Celery lets `worker_pool` of the app win over `--pool prefork`.
+
+The launcher follows it. An app may have chosen threads because it cannot be forked.
+"""
 
 from __future__ import annotations
 
-from celery import concurrency
-from celery.worker.worker import WorkController
-from kombu.utils.compat import detect_environment
+from typing import Any, Mapping
 
 from .pod import Pod
 
@@ -20,11 +21,6 @@ def type_of(pool: object) -> str | None:
     return name if name in TYPES else None
 
 
-def keeps_own_pool(pod: Pod, own: object) -> bool:
-    """Tasks may need a class of the app, such as one for coroutines. A patched Python needs its greenlets."""
-    return pod.pool_type == 'prefork' and type_of(own) in (None, detect_environment())
-
-
-def use_type_of_pool(pod: Pod, worker: WorkController) -> None:
-    if not keeps_own_pool(pod, worker.pool_cls):
-        worker.pool_cls = concurrency.get_implementation(pod.pool_type)
+def follow_real_type(pod: Pod, options: Mapping[str, Any], **_: object) -> None:
+    """Hears `celeryd_init`. A class of the app, such as one for coroutines, counts as the type of the spec."""
+    pod.pool_type = type_of(options.get('pool') or pod.pool_type) or pod.pool_type

@@ -31,7 +31,7 @@ from .named_settings import log_notices, notices_of
 from .on_redis.intake import RedisIntake
 from .pod import Pod
 from .pod_status import clear_online_mark, log, mark_online
-from .pool_type import use_type_of_pool
+from .pool_type import follow_real_type
 from .replacing import missing_targets, replace_all
 from .running_tasks import has_task
 from .servers import REDIS_ERRORS, Servers
@@ -78,6 +78,7 @@ def command_of(pod: Pod, words: list[str]) -> list[str]:
 
 def _connect_signals(parts: WorkerParts) -> None:
     signals.import_modules.connect(parts.settings.put_into_app, weak=False)  # before the result store is made
+    signals.celeryd_init.connect(functools.partial(follow_real_type, parts.pod), weak=False)
     signals.celeryd_init.connect(parts.settings.put, weak=False)
     # These two come after the application's own settings, and before the first report.
     signals.worker_init.connect(functools.partial(_find_concerns, parts), weak=False)
@@ -109,7 +110,6 @@ def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> N
 
 
 def _prepare_worker(parts: WorkerParts, sender: WorkController, **_: object) -> None:
-    use_type_of_pool(parts.pod, sender)
     sender.purge = False  # A pod would delete the task for which it was started.
     parts.intake.rate_limits.take_over(sender, int(sender.app.conf.worker_prefetch_multiplier or 0))
     wrap_tasks(parts, sender.app)

@@ -95,32 +95,35 @@ test.concurrent.for([
   { release: '5.7.0', namespace: '', spell: (name: string) => name },
   { release: '5.2.7', namespace: 'CELERY', spell: (name: string) => `CELERY_${name.toUpperCase()}` },
   { release: '5.6.3', namespace: 'celery', spell: (name: string) => `celery_${name}` },
-] as const)('the pool wins over the app and says so: Celery $release, namespace $namespace', async (row, context) => {
-  const own = {
-    ...{ worker_pool: 'threads', task_acks_late: false, task_reject_on_worker_lost: true, task_ack_late: true },
-    ...{ broker_use_ssl: { ssl_cert_reqs: 'none' }, redis_password: 'hunter2', redbeat_redis_url: 'redis://other' },
-  };
-  const spelled = Object.fromEntries(Object.entries(own).map(([name, value]) => [row.spell(name), value]));
-  const options = { release: row.release, env: { OWN_NAMESPACE: row.namespace } };
-  const { pod, condition, python } = await podWith(spelled, options, context);
-  const verdict = await condition();
-  context.expect(verdict).toMatchObject({ status: 'True', reason: 'SettingsDormant' });
-  const named = [
-    'task_reject_on_worker_lost',
-    row.spell('task_ack_late'),
-    'broker_use_ssl',
-    'redis_password',
-    'task_acks_late',
-    'worker_pool',
-  ];
-  for (const text of [verdict?.message, pod.output()]) {
-    for (const name of named) context.expect(text).toContain(name);
-    context.expect(text).not.toMatch(/hunter2|redbeat/i);
-  }
-  // Threads have no time limits.
-  const ended = await python("print(type(app.send_task('overrun').get(timeout=60, propagate=False)).__name__)");
-  context.expect(ended).toBe('TimeLimitExceeded');
-});
+] as const)(
+  'the pool names what it does with the settings of the app: Celery $release, namespace $namespace',
+  async (row, context) => {
+    const own = {
+      ...{ worker_pool: 'threads', task_acks_late: false, task_reject_on_worker_lost: true, task_ack_late: true },
+      ...{ broker_use_ssl: { ssl_cert_reqs: 'none' }, redis_password: 'hunter2', redbeat_redis_url: 'redis://other' },
+    };
+    const spelled = Object.fromEntries(Object.entries(own).map(([name, value]) => [row.spell(name), value]));
+    const options = { release: row.release, env: { OWN_NAMESPACE: row.namespace } };
+    const { pod, condition, python } = await podWith(spelled, options, context);
+    const verdict = await condition();
+    context.expect(verdict).toMatchObject({ status: 'True', reason: 'PoolTypeDiffers' });
+    const named = [
+      'task_reject_on_worker_lost',
+      row.spell('task_ack_late'),
+      'broker_use_ssl',
+      'redis_password',
+      'task_acks_late',
+      'worker_pool of the app wins',
+    ];
+    for (const text of [verdict?.message, pod.output()]) {
+      for (const name of named) context.expect(text).toContain(name);
+      context.expect(text).not.toMatch(/hunter2|redbeat/i);
+    }
+    // Only a launcher that knows of the threads gives this task a result.
+    const ended = await python("print(type(app.send_task('leave').get(timeout=60, propagate=False)).__name__)");
+    context.expect(ended).toBe('WorkerLostError');
+  },
+);
 
 test.concurrent('an app with settings that work is all safe, and a failure stays as long as it says', async (context) => {
   const own = { result_expires: 60, result_failure_expires: 604_800, worker_prefetch_multiplier: 1 };

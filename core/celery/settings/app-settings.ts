@@ -41,7 +41,7 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'worker_pool',
     'celery.pool',
-    'With `celery.pool: prefork` two kinds stay, and are named as unknown: a class of your own, and gevent or eventlet in an app that patches Python itself.',
+    'As in Celery, the setting wins over `prefork`. `SettingsSafe` then says `PoolTypeDiffers`, or `SettingsUnknown` for a class of your own.',
   ),
   replaced(
     'worker_prefetch_multiplier',

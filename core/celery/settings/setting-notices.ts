@@ -8,6 +8,8 @@ import { replacedBy } from './app-settings.ts';
 const sentences = {
   CeleryUntested: (releases) =>
     `Celery ${releases.join(', ')} is newer than ${celeryReleases.newest}, the last release with which pools are tested: try your tasks, upgrade Arpeggio, or install Celery ${celeryReleases.newest}`,
+  PoolTypeDiffers: (types) =>
+    `worker_pool of the app wins over spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: write that into spec.celery.pool, or take worker_pool out of the app`,
   SettingsDormant: (names) =>
     `the late acknowledgement of the pool would wake ${names.join(', ')}, but a task that times out or loses its process runs once, as on the app's own workers: to let it run again, set task_acks_late = True`,
   SettingsUnknown: (names) =>

@@ -14,6 +14,7 @@ from celery.concurrency.base import BasePool
 from celery.exceptions import WorkerShutdown, WorkerTerminate
 from celery.worker import state
 
+from ..pod import Pod
 from ..pod_status import log
 from ..running_tasks import unsettled_requests
 from .ending import storable
@@ -26,8 +27,10 @@ class Escaped(NamedTuple):
 
 
 def end_whatever_escapes(
-    apply_async: Callable[..., Any], pool: BasePool, trace: Callable[..., Any], *args: Any, **options: Any
+    pod: Pod, apply_async: Callable[..., Any], pool: BasePool, trace: Callable[..., Any], *args: Any, **options: Any
 ) -> Any:
+    if pod.pool_type == 'prefork':
+        return apply_async(pool, trace, *args, **options)
     on_return = options.get('callback')
     request = getattr(on_return, '__self__', None)
     has_time_limit = bool(options.get('timeout') or getattr(pool, 'timeout', None))

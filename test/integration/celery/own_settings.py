@@ -33,9 +33,9 @@ def wait(name):
         time.sleep(0.02)
 
 
-@app.task(name='overrun', time_limit=0.5)
-def overrun():
-    time.sleep(5)
+@app.task(name='leave')
+def leave():
+    raise SystemExit(1)
 
 
 @app.task(name='fail')
