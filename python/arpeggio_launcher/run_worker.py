@@ -28,6 +28,7 @@ from .intake import is_shutting_down
 from .large_values.volume import Volume
 from .lease import RENEW_SECONDS
 from .named_settings import log_notices, notices_of
+from .on_rabbitmq.expiring_tasks import warn_of_expiring_tasks
 from .on_redis.intake import RedisIntake
 from .pod import Pod
 from .pod_status import clear_online_mark, log, mark_online
@@ -87,6 +88,8 @@ def _connect_signals(parts: WorkerParts) -> None:
     signals.celeryd_after_setup.connect(parts.requests.give_to_all_tasks, weak=False)
     if isinstance(parts.intake, RedisIntake):
         signals.celeryd_init.connect(functools.partial(_follow_connections, parts.intake), weak=False)
+    if parts.servers.is_rabbitmq:
+        signals.worker_init.connect(warn_of_expiring_tasks, weak=False)
     signals.worker_ready.connect(functools.partial(_go_online, parts), weak=False)
     signals.before_task_publish.connect(parts.record.open_parts.note_sent, weak=False)
     signals.heartbeat_sent.connect(parts.lease.renew, weak=False)

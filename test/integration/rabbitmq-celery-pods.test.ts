@@ -283,6 +283,23 @@ test('what waits in a busy pod with a higher prefetch goes to another one in tim
   await until(async () => expect(await begun()).toEqual(['one', 'two']));
 });
 
+test('a pod says before its first task that one which expires in its queue gets no result', async () => {
+  const { queue, client, start, send, begun } = lab();
+  const pod = await start('pod-a');
+  await send(['wait', 'one']);
+  await until(async () => expect(await begun()).toEqual(['one']));
+  const source = [
+    `app.conf.broker_write_url = '${rabbit.url}'`,
+    `app.send_task('wait', ['late'], task_id='late', queue='${queue}', expires=0)`,
+    `app.send_task('wait', ['next'], queue='${queue}')`,
+  ];
+  await runPython({ app, redisUrl: server.url() }, source.join('\n'));
+  await client.set('open', '1');
+  await until(async () => expect(await begun()).toEqual(['one', 'next']));
+  expect(await client.get('celery-task-meta-late')).toBeNull();
+  expect(pod.output()).toMatch(/RabbitMQ deletes a task whose expires passes in its queue.*PENDING[^]* ready\./);
+});
+
 test('a pod keeps its books where the operator looks, whatever the name of the virtual host', async () => {
   const { client, start } = lab();
   const name = encodeURIComponent('50 % *?');

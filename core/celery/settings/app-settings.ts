@@ -46,7 +46,7 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'worker_prefetch_multiplier',
     'spec.prefetch',
-    'It still says how many tasks may wait for their `rate_limit` in a worker.',
+    'It still says how many tasks may wait for their `rate_limit` in a worker. On RabbitMQ, a task that [expires while it waits](rabbitmq.md#tasks-that-expire) stays `PENDING`.',
   ),
   replaced(
     'worker_enable_prefetch_count_reduction',
