@@ -50,7 +50,7 @@ class Intake(ABC):
         in_work = requests_in_work()
         state.reserved_requests.update(in_work)
         state.reserved_requests.difference_update(set(in_work).difference(requests_in_work()))
-        # Celery would ask for fewer messages until as many new tasks have ended, however soon the old ones end.
+        # Celery 5.3 would ask for fewer messages until as many new tasks have ended, and has no setting against that.
         consumer.initial_prefetch_count = max(consumer.initial_prefetch_count, self._pod.slots * self._pod.prefetch)
         consumer._maximum_prefetch_restored = True
         return closed
