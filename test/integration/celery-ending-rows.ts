@@ -41,8 +41,8 @@ export const revoked = (runs: number): Outcome => ({ result: 'REVOKED', runs, er
 
 /** Longer than any test, for a task that something stops. */
 const FOR_EVER = 600;
-/** Beyond the limit of two seconds, for a task that nothing stops. */
-const TOO_LONG = 2.5;
+/** Beyond the limit of four seconds, for a task that nothing stops. */
+const TOO_LONG = 4.5;
 
 /** The endings after which a worker of a pool goes on. */
 export function endingRows(pool: PoolType): readonly EndingRow[] {

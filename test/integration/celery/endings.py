@@ -13,6 +13,7 @@ from typing import Any, Callable
 import redis
 from celery import Celery, Task, signals
 from celery.exceptions import Ignore, Reject, WorkerShutdown
+from celery.worker.request import Request
 
 app = Celery('endings')
 # A lost process is noticed sooner, and a native worker holds no more than a pool does.
@@ -21,6 +22,19 @@ notes = redis.Redis.from_url(os.environ.get('NOTES_URL') or os.environ['CELERY_R
 
 # Where nothing limits the runs of a task, it stops asking for more after so many.
 PATIENCE = 25
+
+
+class OwnRequest(Request):
+    def on_accepted(self, pid: int, time_accepted: float) -> None:
+        super().on_accepted(pid, time_accepted)
+        if self.kwargs.get('way') == 'kill process':
+            notes.sadd('accepted', f'{self.id} {pid}')
+
+
+def kill_process(task: Task, _: object) -> None:
+    """If a process dies before prefork has heard that it began, prefork may give its task to another one."""
+    wait_for(lambda: notes.sismember('accepted', f'{task.request.id} {os.getpid()}'))
+    os.kill(os.getpid(), signal.SIGKILL)
 
 
 def throw(error: BaseException) -> None:
@@ -75,7 +89,7 @@ WAYS: dict[str, Callable[[Task, Any], object]] = {
     'Reject': lambda _, requeue: throw(Reject('no', requeue=requeue)),
     'Retry': lambda task, _: task.retry(countdown=0),
     'sleep': lambda _, seconds: time.sleep(seconds),
-    'kill process': lambda *_: os.kill(os.getpid(), signal.SIGKILL),
+    'kill process': kill_process,
     'kill worker': lambda *_: os.killpg(0, signal.SIGKILL),
     'revoke itself': lambda task, seconds: revoke_itself(task, seconds, terminate=False),
     'terminate itself': lambda task, seconds: revoke_itself(task, seconds, terminate=True),
@@ -97,15 +111,15 @@ def end(task: Task, way: str, detail: Any = None, times: int = PATIENCE) -> str:
 ASKS_FOR_REQUEUES = {'reject_on_worker_lost': True, 'acks_on_failure_or_timeout': False}
 for name, options in {
     'plain': {},
-    'soft limit': {'soft_time_limit': 2},
-    'hard limit': {'time_limit': 2},
+    'soft limit': {'soft_time_limit': 4},
+    'hard limit': {'time_limit': 4},
     'retries if lost': {'retry_on_worker_lost': True, 'default_retry_delay': 0, 'max_retries': 1},
-    'early': {**ASKS_FOR_REQUEUES, 'time_limit': 2},
-    'late': {**ASKS_FOR_REQUEUES, 'time_limit': 2, 'acks_late': True},
+    'early': {**ASKS_FOR_REQUEUES, 'time_limit': 4},
+    'late': {**ASKS_FOR_REQUEUES, 'time_limit': 4, 'acks_late': True},
     'early without limit': ASKS_FOR_REQUEUES,
     'late without limit': {**ASKS_FOR_REQUEUES, 'acks_late': True},
 }.items():
-    app.task(name=name, bind=True, **options)(end)
+    app.task(name=name, bind=True, Request=OwnRequest, **options)(end)
 
 
 @app.task(name='errback')
