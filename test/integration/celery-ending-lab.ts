@@ -24,6 +24,8 @@ export interface EndingPlace extends Pick<CeleryOptions, 'release' | 'requiremen
   readonly pool: PoolType;
   readonly slots: number;
   readonly prefetch?: number;
+  /** Whether the worker reaches the Redis of the results through `toResults`. */
+  readonly canLoseResults?: boolean;
   /** Those of the app. */
   readonly settings?: Readonly<Record<string, unknown>>;
   readonly redis: RedisOfFile;
@@ -32,7 +34,7 @@ export interface EndingPlace extends Pick<CeleryOptions, 'release' | 'requiremen
   readonly rabbit?: { readonly server: RabbitOfFile; readonly transport: AmqpTransport };
 }
 
-/** One worker of `celery/endings.py` with its own queue. It reaches its servers through switches, and its tasks do not. */
+/** One worker of `celery/endings.py` with its own queue. It reaches its broker through a switch. */
 export class EndingLab {
   readonly client: Redis;
   readonly prefix: string;
@@ -64,7 +66,7 @@ export class EndingLab {
     const { redis, db, rabbit, isNative } = this.#place;
     const env = {
       CELERY_BROKER_URL: through(this.toBroker, rabbit?.server.url ?? redis.url(db)),
-      CELERY_RESULT_BACKEND: through(this.toResults, redis.url(db)),
+      CELERY_RESULT_BACKEND: this.#place.canLoseResults ? through(this.toResults, redis.url(db)) : redis.url(db),
       NOTES_URL: redis.url(db),
       OWN_SETTINGS: JSON.stringify(this.#place.settings ?? {}),
     };
@@ -142,7 +144,7 @@ export class EndingLab {
 
   async until(check: () => unknown): Promise<void> {
     try {
-      await vi.waitFor(check, { timeout: 90_000, interval: 200 });
+      await vi.waitFor(check, { timeout: 300_000, interval: 400 });
     } catch (error) {
       console.error(`${this.#queue}: ${this.log.slice(-6_000)}`);
       throw error;

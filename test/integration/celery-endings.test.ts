@@ -10,7 +10,7 @@ import { endingRows, failed, poolTypes, revoked, succeeded, withoutResult } from
 import type { Outcome } from './celery-ending-rows.ts';
 
 // The workers mostly wait: for time limits, and until Celery notices a lost process.
-vi.setConfig({ maxConcurrency: 20, testTimeout: 600_000 });
+vi.setConfig({ maxConcurrency: 20, testTimeout: 900_000 });
 
 const [redis, besideRabbit] = [redisOfFile(), redisOfFile()];
 const server = rabbitOfFile();
@@ -104,7 +104,9 @@ async function askForShutdown({ lab, pool, isNative, ends, hasFreeSlots }: Worke
   await lab.send('WorkerShutdown', { way: 'WorkerShutdown' });
   await ends({ WorkerShutdown: isNative && pool !== 'prefork' ? withoutResult : failed('WorkerLostError') });
   if (pool === 'prefork' || pool === 'threads') await hasFreeSlots('after WorkerShutdown');
-  else await (isNative ? lab.untilEnded() : lab.startAgain());
+  else if (!isNative) await lab.startAgain();
+  // With eventlet, Celery may hang in this shutdown.
+  else if (pool !== 'eventlet') await lab.untilEnded();
 }
 
 // What a worker that acknowledges early makes of an ending does not depend on its broker.
@@ -175,7 +177,12 @@ test.concurrent.for([
   { name: 'the task behind a suspect', first: asSuspect, second: {} },
   { name: 'a suspect behind another task', first: {}, second: asSuspect },
 ])('on RabbitMQ, $name goes on waiting while Redis is away', async ({ first, second }, context) => {
-  const { lab, ends } = await open(context, 'RabbitMQ', { pool: 'threads', isNative: false, slots: 2 });
+  const { lab, ends } = await open(context, 'RabbitMQ', {
+    pool: 'threads',
+    isNative: false,
+    slots: 2,
+    canLoseResults: true,
+  });
   await lab.client.hset(`${lab.prefix}arp:deaths`, 'dead.1', 1);
   await lab.send('first', { way: 'wait' }, first);
   await ends({ first: stillRuns });

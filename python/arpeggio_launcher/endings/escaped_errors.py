@@ -46,6 +46,8 @@ def end_whatever_escapes(
     def report(outcome: Any) -> None:
         if isinstance(outcome, Escaped) and isinstance(request, WatchedRequest):
             _end(request, outcome)
+            if pod.pool_type != 'threads':  # As in Celery, a thread cannot end the worker.
+                _shut_down_if_asked(outcome.error)
         elif on_return:  # For a task with its own Strategy, a failure is what tracing returns for one.
             on_return((1, storable(outcome.info), 0.0) if isinstance(outcome, Escaped) else outcome)
 
@@ -61,8 +63,14 @@ def _end(request: WatchedRequest, escaped: Escaped) -> None:
             request.on_failure(escaped.info)
         except Exception as error:
             log(f'Celery could not end a task, which counts as failed: {error!r}')
-    if isinstance(escaped.error, (WorkerShutdown, WorkerTerminate)):
-        raise escaped.error  # Whether the worker then ends is up to its pool, as in Celery.
+
+
+def _shut_down_if_asked(error: BaseException) -> None:
+    """Celery's loop raises it anew. Raised here, it would end the hub of eventlet, and the shutdown could hang."""
+    if isinstance(error, WorkerTerminate) and state.should_terminate is None:
+        state.should_terminate = error.code or 0
+    elif isinstance(error, WorkerShutdown) and state.should_stop is None:
+        state.should_stop = error.code or 0
 
 
 def _is_timeout_of_gevent(error: BaseException, pool: BasePool) -> bool:
