@@ -10,6 +10,7 @@ from __future__ import annotations
 import contextlib
 import json
 import time
+from collections import deque
 from typing import Callable
 
 import celery
@@ -22,6 +23,7 @@ from .pod import Pod
 from .pod_status import log
 from .servers import REDIS_ERRORS, Servers
 
+MOST_REMEMBERED = 10_000
 FORGET = "redis.call('HDEL', KEYS[1], ARGV[1]) redis.call('ZREM', KEYS[2], ARGV[1])"
 
 
@@ -42,6 +44,8 @@ class Books:
         _call_on_connection(client, self._count_connection)
         # With Redis as broker: the tags of the messages that the worker really holds.
         self.held: set[str] = set()
+        # The latest tags of tasks that must never run twice, also if Redis forgets their acknowledgement.
+        self.acknowledged_early: deque[str] = deque(maxlen=MOST_REMEMBERED)
         # Tags of ended tasks whose entries are still there. The next report removes them.
         self.to_remove: set[str] = set()
         # The arguments of the HSETNX that makes the books known.

@@ -408,6 +408,7 @@ local function hasFinalResult(message, state)
   local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
   return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
 end
+local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
 local function refusalOfCopy(message, state, keeper)
   if keeper == 'RabbitMQ' then
     if not says(state, 'isAwaited') then
@@ -422,16 +423,19 @@ local function refusalOfCopy(message, state, keeper)
     redis.call('DEL', lossKeyOf(message))
     return {verdict = 'Ended'}
   end
+  local copies = copiesOf(message)
+  if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies = copies} end
   local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
   if headers then return {verdict = 'Lost', headers = headers} end
 end
 local function refusalOfFirst(message, state, keeper)
   local ofOlder = older.verdictOf(message)
   if ofOlder or (keeper and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
-  local copies = tonumber(redis.call('GET', copiesKeyOf(message)) or 0)
+  local copies = copiesOf(message)
   local mayBeOvertaken = copies > (message.knownCopies or 0)
     or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
   if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
+  redis.call('SET', keyOf(message) .. ':none', '', 'XX')
   if state.over then redis.call('DEL', keyOf(message)) end
   older.callAnew(message)
 end
@@ -449,8 +453,8 @@ end
 local function takePlain(message, entry)
   local ofOlder = older.verdictOf(message)
   if ofOlder then return {verdict = ofOlder} end
-  older.callAnew(message, true)
   enter(message, entry)
+  older.callAnew(message, true)
   noteHeld(message)
   return mayRun
 end
@@ -1071,8 +1075,8 @@ local moved, bells = 0, {}
 for i = 1, #ARGV, 4 do
   local tag, list, bell, text = unpack(ARGV, i, i + 3)
   if type(redis.pcall('LLEN', list)) == 'number' and redis.call('HDEL', book, tag) == 1 then
-    redis.call('ZREM', index, tag)
     redis.call('RPUSH', list, text)
+    redis.call('ZREM', index, tag)
     if bell ~= '' then bells[bell] = true end
     moved = moved + 1
   end

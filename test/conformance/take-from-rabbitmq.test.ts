@@ -136,6 +136,24 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))('%s
     expect([await second.take(one, 'Overtaken'), await second.take(one)]).toEqual(['Ended', 'Run']);
   });
 
+  test('a returned message that its copy has overtaken does not run, also when that end is forgotten', async () => {
+    await first.take(one, 'Again');
+    await first.finish(one, 10);
+    await client.del('arp:done', ...(await client.keys('arp:call:*')));
+    expect(await second.take(one, 'AgainOvertaken')).toBe('Ended');
+  });
+
+  test('no task begins while Redis is too full for its result', async () => {
+    const ended = message('ended');
+    await first.take(ended);
+    await first.finish(ended, 10);
+    await client.config('SET', 'maxmemory', '1');
+    const answers = await Promise.allSettled([second.take(one), second.take(ended)]);
+    await client.config('SET', 'maxmemory', '0');
+    const refused = { reason: { message: expect.stringContaining('maxmemory') as string } };
+    expect(answers).toMatchObject([refused, refused]);
+  });
+
   test('a message that was passed on runs', async () => {
     await first.take(one);
     await first.finish(one, 0);

@@ -86,19 +86,25 @@ test('a request that reaches Redis after the worker has given it up takes nothin
   await expect.poll(begun, within).toEqual(['first', 'second']);
 });
 
-test('a task whose end Redis has forgotten, as in a fail-over, runs again on the next connection', async () => {
-  const { client, begun, untilSettled } = await lab({ pool: 'threads' });
-  await client.hset('arp:traffic', 'celery', '0 1 0');
-  await client.lpush('celery', nap('ended'));
-  await expect.poll(begun, within).toEqual(['ended']);
-  await untilSettled();
-  const [book = '', tag = ''] = (await client.zrange('arp:traffic:places:celery', '0', '0')).join().split('\n');
-  await client.hset(book, tag, `[${nap('ended')}, "", "celery"]`);
-  await client.lpush('celery', nap('next'));
-  await client.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
-  await expect.poll(begun, within).toEqual(['ended', 'ended', 'next']);
-  await untilSettled();
-});
+test.each([
+  { acks: 'Late', want: ['ended', 'ended', 'next'] },
+  { acks: 'Early', want: ['ended', 'next'] },
+])(
+  'a task whose end Redis has forgotten, as in a fail-over, frees its place on the next connection: $acks',
+  async ({ acks, want }) => {
+    const { client, begun, untilSettled } = await lab({ pool: 'threads', settings: { acks } });
+    await client.hset('arp:traffic', 'celery', '0 1 0');
+    await client.lpush('celery', nap('ended'));
+    await expect.poll(begun, within).toEqual(['ended']);
+    await untilSettled();
+    const [book = '', tag = ''] = (await client.zrange('arp:traffic:places:celery', '0', '0')).join().split('\n');
+    await client.hset(book, tag, `[${nap('ended')}, "", "celery"]`);
+    await client.lpush('celery', nap('next'));
+    await client.call('CLIENT', 'KILL', 'TYPE', 'normal', 'SKIPME', 'yes');
+    await expect.poll(begun, within).toEqual(want);
+    await untilSettled();
+  },
+);
 
 test.each([
   { order: 'round_robin', want: 'a1 b1 a2 b2 a3 a4 a5 late' },

@@ -5,8 +5,8 @@ say who runs it. A message that comes a second time waits while they name somebo
 only lost its connection, or the operator will close its books and record the death.
 
 If a connection breaks before the message is in the books, the copy may begin first. The overtaken message looks like a
-new call with the same id, except that its channel is dead. So once a copy has begun, an equal message waits until
-RabbitMQ has answered on its channel.
+new call, or one that was passed on, except that its channel is dead. So once a copy has begun, an equal message waits
+until RabbitMQ has answered on its channel.
 """
 
 from __future__ import annotations
@@ -59,6 +59,9 @@ class HeldMessages:
     def remove(self, message: Message, done_seconds: int = 0) -> None:
         """`done_seconds`: for how long a copy of the message must not run. With 0 the task runs again."""
         tag, message.book_tag = message.book_tag, None
+        if tag and tag.endswith(RELEASED) and not done_seconds:  # It was acknowledged, but is not over.
+            kept = [each for each in list(self._acknowledged) if each[1] + RELEASED != tag]
+            self._acknowledged = deque(kept, maxlen=self._acknowledged.maxlen)
         if tag:
             self._books.finish(tag.rstrip(RELEASED), done_seconds)
 

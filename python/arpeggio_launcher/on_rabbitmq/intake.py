@@ -25,6 +25,7 @@ from ..pod_status import log
 from ..running_tasks import snapshot_of
 from ..servers import REDIS_ERRORS
 from ..suspects.isolation import Isolation
+from .book_entries import tag_of
 from .held_messages import HeldMessages, may_be_repeated_call
 from .message_books import MessageBooks, Verdict
 from .prefetch_count import PrefetchCount
@@ -50,6 +51,7 @@ class RabbitIntake(Intake):
     def __init__(self, pod: Pod, books: Books, orders: Orders, isolation: Isolation, start_of_results: str) -> None:
         super().__init__(pod, orders, isolation)
         self._books = MessageBooks(books, pod.uid, start_of_results)
+        self._acknowledged_early = books.acknowledged_early
         self.held = HeldMessages(self._books, pod.options.get('doneSeconds') or 10)
         self._limits = QueueLimits(self._books, orders)
         self._subscriptions = Subscriptions(None, self._limits)
@@ -98,6 +100,8 @@ class RabbitIntake(Intake):
         self.held.remove(request.message)
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
+        if not returns and not request.task.acks_late:
+            self._acknowledged_early.append(tag_of(request.message))
         self.held.expect(request, returns)
 
     def may_still_receive(self) -> bool:
@@ -202,7 +206,7 @@ class RabbitIntake(Intake):
         self._consumer.timer.call_after(seconds, self._tend, (subscriptions,))
 
     def _release_long_tasks(self) -> None:
-        for request in self._in_work():
+        for request in [*self._in_work(), *self.rate_limits.waiting()]:
             message = request.message
             is_held = not request.acknowledged and request not in self._released and getattr(message, 'book_tag', None)
             if is_held and time.monotonic() - message.entered_at >= self._release_seconds:

@@ -157,7 +157,7 @@ class MessageBooks:
 
     def _ended_unheard(self, tag: str) -> Finished:
         """Redis has lost the end of a task, and probably its result. If anybody waits for that, it runs again."""
-        entry = self._books.entry_of(tag).decode()
+        entry = '' if tag in self._books.acknowledged_early else self._books.entry_of(tag).decode()
         headers = json.loads(entry)[0]['headers'] if entry else {}
         is_awaited = bool(entry) and (not headers.get('ignore_result') or headers.get('group'))
         return Finished({'tag': tag.rstrip(RELEASED), 'leavesBook': True}, _sendable(entry) if is_awaited else '')

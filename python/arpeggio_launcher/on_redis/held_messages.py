@@ -92,7 +92,8 @@ class HeldMessages:
         """Returns what the books have and the worker has not to the front of its list, which `list_of` names.
 
         An answer may have been lost, or a message could not go back. And after a fail-over the new master may not know
-        that a task has ended. It may lack the result as well, so that task runs again.
+        that a task has ended. It may lack the result as well, so that task runs again,
+        unless it was acknowledged early.
         """
         if not self.is_unsure():
             return
@@ -100,7 +101,9 @@ class HeldMessages:
             books, state = self._books, (self._doubts, self._books.connections)
             for tag, queue in reversed(self._unknown()):
                 entry = books.entry_of(tag)
-                if entry:
+                if tag in books.acknowledged_early:
+                    books.forget(tag)
+                elif entry:
                     text = _text_in(entry)
                     move = [tag, books.prefix + list_of(queue, text), books.prefix + shared.BELL_KEY + queue, text]
                     self._hand_back(keys=[books.messages_key, books.index_key], args=move)

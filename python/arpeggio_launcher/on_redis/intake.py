@@ -104,6 +104,8 @@ class RedisIntake(Intake):
         tag = request.message.delivery_tag
         if not returns:
             self._books.to_remove.add(tag)
+            if not request.task.acks_late:
+                self._books.acknowledged_early.append(tag)
         elif request.message.channel.closed:
             self._held.give_up([tag])
 
@@ -130,6 +132,9 @@ class RedisIntake(Intake):
 
     def compare_record(self) -> None:
         self._held.compare_record(self._list_of)
+        taker = self.taker
+        if taker and not taker.channel.closed:
+            self.lost_connection.return_left_behind(taker.channel)
 
     def _list_of(self, queue: str, text: bytes) -> str:
         try:

@@ -14,7 +14,7 @@ from kombu.transport.redis import Channel, QoS
 
 from ..books_of_held_messages import Books
 from ..running_tasks import requests_in_work
-from ..shared_with_operator import DELIVERIES_HEADER
+from ..shared_with_operator import DELIVERIES_HEADER, TAG_START
 from ..suspects.losses import count_in
 from .held_messages import HeldMessages
 
@@ -23,6 +23,8 @@ class LostConnection:
     def __init__(self, books: Books, held: HeldMessages) -> None:
         self._books = books
         self._held = held
+        # Messages that could not go back and that kombu itself has booked, such as those of the app's own consumers.
+        self._left_behind: set[str] = set()
 
     def remove_now_or_later(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
         if not hasattr(qos.channel, 'arpeggio_taker'):
@@ -42,10 +44,16 @@ class LostConnection:
         try:
             return restore(qos, *args, **kwargs)
         except Exception:  # The broker itself is away.
+            self._left_behind.update(tag for tag in tags if not tag.startswith(TAG_START))
             qos._delivered.clear()
             return None
         finally:
             self._held.give_up(tags)
+
+    def return_left_behind(self, channel: Channel) -> None:
+        for tag in list(self._left_behind):
+            channel.qos.restore_by_tag(tag)
+            self._left_behind.discard(tag)
 
     def return_now_or_later(self, reject: Callable[..., None], qos: QoS, tag: str, requeue: bool = False) -> None:
         if not hasattr(qos.channel, 'arpeggio_taker'):

@@ -19,7 +19,7 @@ export const queue = 'work';
 const keys = new BrokerKeys('');
 
 /** How RabbitMQ delivers a message. `Overtaken`: for the first time, on a channel that has died since. */
-export type Arrival = 'First' | 'Again' | 'Overtaken';
+export type Arrival = 'First' | 'Again' | 'Overtaken' | 'AgainOvertaken';
 
 /** One worker process, as far as it talks with the Redis of the books. */
 export interface Taker {
@@ -47,8 +47,8 @@ export async function typeScriptTaker(client: Redis, podUid: string): Promise<Cu
     book: keys.unacked,
     async take(text, arrival = 'First') {
       const tag = head + String((number += 1));
-      const isStillOurs = () => Promise.resolve(arrival !== 'Overtaken');
-      const message = { tag, queue, text, isAgain: arrival === 'Again', isStillOurs, ...callOf(text, tag) };
+      const isStillOurs = () => Promise.resolve(!arrival.endsWith('Overtaken'));
+      const message = { tag, queue, text, isAgain: arrival.startsWith('Again'), isStillOurs, ...callOf(text, tag) };
       const [entered] = await books.enter([message]);
       if (entered?.verdict === 'Run') held.set(text, message);
       return entered!.verdict;
@@ -118,7 +118,7 @@ export async function startLauncher() {
       podUid,
       book: await call(podUid, kind, url, podUid, prefix),
       take: (text, arrival = 'First') =>
-        call(podUid, 'take', text, queue, arrival === 'Again', arrival === 'Overtaken'),
+        call(podUid, 'take', text, queue, arrival.startsWith('Again'), arrival.endsWith('Overtaken')),
       finish: (text, seconds) => call(podUid, 'finish', text, seconds),
       release: (text) => call(podUid, 'release', text),
       compare: () => call(podUid, 'compare'),

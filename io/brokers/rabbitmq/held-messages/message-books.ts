@@ -132,8 +132,8 @@ export class MessageBooks {
 }
 
 function requestOf({ tag, call, id, queue, text, sending, isAgain, knownCopies, knowsLoss }: Asked): object {
-  const ofCopy = isAgain ? { isAgain, knowsLoss, endsWithResult: endsWithResult(text) } : { knownCopies };
-  return { tag, call, id, queue, sending, ...ofCopy };
+  const ofCopy = isAgain ? { isAgain, knowsLoss, endsWithResult: endsWithResult(text) } : {};
+  return { tag, call, id, queue, sending, knownCopies, ...ofCopy };
 }
 
 /** The entry in kombu's key `unacked`, as on a Redis broker. */

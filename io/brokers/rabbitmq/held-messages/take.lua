@@ -17,13 +17,13 @@
 --   Ended      its task is over. Drop it
 --   Shut       the rules of its queue allow no task now, or the pod rests. Look again after `againMs`
 --   Lost       a worker died with it. Put `headers` into the message, and ask again
---   Unsure     a first delivery, although an equal call has run. It is a new call if RabbitMQ still answers on its
---              channel: then ask again. Otherwise its connection broke, and its copy has overtaken it
+--   Unsure     an equal call has begun before. If RabbitMQ still answers on the channel of this one, it is a new call
+--              or was passed on: then ask again. Otherwise its connection broke, and its copy has overtaken it
 
 --include ../../queue-rules.lua
 --include calls.lua
 
--- For so long a first delivery is compared with the copies that have begun.
+-- For so long a delivery is compared with the copies that have begun.
 local COPIES_SECONDS = 600
 local SENDING_SECONDS = 86400
 
@@ -52,6 +52,8 @@ local function hasFinalResult(message, state)
   return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
 end
 
+local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
+
 local function refusalOfCopy(message, state, keeper)
   if keeper == 'RabbitMQ' then
     if not says(state, 'isAwaited') then
@@ -66,6 +68,8 @@ local function refusalOfCopy(message, state, keeper)
     redis.call('DEL', lossKeyOf(message))
     return {verdict = 'Ended'}
   end
+  local copies = copiesOf(message)
+  if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies = copies} end
   local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
   if headers then return {verdict = 'Lost', headers = headers} end
 end
@@ -73,10 +77,12 @@ end
 local function refusalOfFirst(message, state, keeper)
   local ofOlder = older.verdictOf(message)
   if ofOlder or (keeper and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
-  local copies = tonumber(redis.call('GET', copiesKeyOf(message)) or 0)
+  local copies = copiesOf(message)
   local mayBeOvertaken = copies > (message.knownCopies or 0)
     or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
   if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
+  -- A server that is full could not store a result. It refuses this, which changes nothing, but no write after a removal.
+  redis.call('SET', keyOf(message) .. ':none', '', 'XX')
   -- If this call has to go back to its queue, the end of the earlier one must not stop it.
   if state.over then redis.call('DEL', keyOf(message)) end
   older.callAnew(message)
@@ -98,8 +104,8 @@ end
 local function takePlain(message, entry)
   local ofOlder = older.verdictOf(message)
   if ofOlder then return {verdict = ofOlder} end
-  older.callAnew(message, true)
   enter(message, entry)
+  older.callAnew(message, true)
   noteHeld(message)
   return mayRun
 end

@@ -12,8 +12,8 @@ for i = 1, #ARGV, 4 do
   -- If the key has another type, the message stays in the book, or it would be lost. If the tag is gone, another client
   -- has moved the message.
   if type(redis.pcall('LLEN', list)) == 'number' and redis.call('HDEL', book, tag) == 1 then
-    redis.call('ZREM', index, tag)
     redis.call('RPUSH', list, text)
+    redis.call('ZREM', index, tag)
     if bell ~= '' then bells[bell] = true end
     moved = moved + 1
   end

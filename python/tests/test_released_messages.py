@@ -1,0 +1,36 @@
+from types import SimpleNamespace
+
+import pytest
+from kombu.message import Message
+
+from arpeggio_launcher.on_rabbitmq.held_messages import HeldMessages
+
+
+class Books:
+    """Keeps what it is told to prolong."""
+
+    prolonged = None
+
+    def call_under(self, tag):
+        return tag + '#digest'
+
+    def release(self, tag):
+        pass
+
+    def finish(self, tag, seconds):
+        pass
+
+    def prolong(self, ended, seconds):
+        self.prolonged = [tag for tag, _ in ended]
+
+
+@pytest.mark.parametrize(('done_seconds', 'over'), [(10, ['long.0']), (0, [])])
+def test_a_broken_connection_does_not_end_a_long_task_that_was_passed_on(done_seconds, over):
+    books = Books()
+    held = HeldMessages(books, 10)
+    message = Message(b'', channel=SimpleNamespace(no_ack_consumers=None, basic_ack=lambda *_, **__: None))
+    message.book_tag = 'long.0'
+    held.release(message)
+    held.remove(message, done_seconds)
+    held.doubt_acknowledgements()
+    assert books.prolonged == over
