@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
@@ -14,13 +15,20 @@ BROKER_PARTS = ('broker_host', 'broker_port', 'broker_user', 'broker_password', 
 RESULTS_PARTS = ('redis_host', 'redis_port', 'redis_username', 'redis_password', 'redis_db')
 # Stands for the connection's way of checking a certificate, which no value of the app equals.
 OF_CONNECTION = object()
+TLS_PORT_OF_RABBITMQ = 5671
 
 
 def of_broker(servers: Servers) -> dict[str, Any]:
     """What the connection says in place of each setting. None where it says nothing."""
     url = servers.broker_url
     urls = {name: url for name in URL_SETTINGS if name.startswith('broker')}
-    return {**urls, **dict(zip(BROKER_PARTS, _parts_of(url))), 'broker_use_ssl': _tls_of(url, servers)}
+    said = {**urls, **dict(zip(BROKER_PARTS, _parts_of(url))), 'broker_use_ssl': _tls_of(url, servers)}
+    # An app may bring its own account for RabbitMQ, and a client certificate, which a connection cannot hold.
+    if servers.is_rabbitmq and said['broker_user'] is None:
+        del said['broker_user'], said['broker_password']
+    if servers.is_rabbitmq and said['broker_use_ssl'] is None and said['broker_port'] == TLS_PORT_OF_RABBITMQ:
+        del said['broker_use_ssl']
+    return said
 
 
 def of_results(servers: Servers) -> dict[str, Any]:
@@ -57,7 +65,7 @@ def fits_broker(transport: object, servers: Servers) -> bool:
 
 
 def _parts_of(url: str) -> tuple[Any, ...]:
-    place = urlsplit(url.split(';')[0])
+    place = urlsplit(re.split(r';\s*(?=[\w+]+://)', url)[0])  # A password may have a semicolon too.
     user, password, path = (unquote(each or '') or None for each in (place.username, place.password, place.path[1:]))
     return place.hostname, place.port, user, password, path
 

@@ -11,7 +11,7 @@ import os
 from typing import Any, Callable, Tuple
 
 from celery import Celery, signals
-from celery.app.trace import build_tracer
+from celery.app import trace
 from celery.app.utils import find_app
 from celery.worker.worker import WorkController
 
@@ -81,4 +81,5 @@ def _prepare_tasks(parts: WorkerParts, apps: list[Celery], **_: object) -> None:
     app = apps[0]
     wrap_tasks(parts, app)
     for name, task in app.tasks.items():  # Celery has just made these, with the functions that are not wrapped.
-        task.__trace__ = build_tracer(name, task, app.loader, parts.pod.node_name, app=app)
+        # Through the module, where Sentry has put its own function by now.
+        task.__trace__ = trace.build_tracer(name, task, app.loader, parts.pod.node_name, app=app)

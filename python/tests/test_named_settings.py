@@ -171,3 +171,15 @@ def test_a_pool_is_known_in_every_spelling():
     spellings = ['threads', thread.TaskPool, 'celery.concurrency.thread:TaskPool', 'celery.concurrency.thread.TaskPool']
     assert {type_of(each) for each in spellings} == {'threads'}
     assert [type_of(each) for each in ('processes', None, 'shop.pools:Solo')] == ['prefork', 'prefork', None]
+
+
+def test_a_password_may_have_a_semicolon(pod_with):
+    pod = pod_with(broker='amqp://rabbit.invalid', results='redis://:first;second@redis.invalid/0')
+    assert start(app_with({'redis_password': 'first;second'}), pod) == {}
+
+
+def test_an_app_keeps_its_own_certificate_and_account_for_rabbitmq(pod_with):
+    app = app_with({'broker_use_ssl': {'certfile': 'app.pem'}, 'broker_user': 'me', 'broker_password': 'mine'})
+    assert start(app, pod_with(broker='amqp://rabbit.invalid:5671', results=REDIS)) == {}
+    with app.connection_for_read() as connection:
+        assert (connection.userid, connection.password, connection.ssl) == ('me', 'mine', {'certfile': 'app.pem'})

@@ -10,7 +10,11 @@ const replacedSettings: readonly SettingVerdict[] = [
     'broker of the connection',
   ),
   replaced('broker_transport', 'broker of the connection', "A subclass of kombu's transport for that broker stays."),
-  replaced('broker_use_ssl', 'the scheme and ca.crt of the connection'),
+  replaced(
+    'broker_use_ssl',
+    'the scheme and ca.crt of the connection',
+    'With `amqp://` and the port 5671 it stays, so an app can bring a client certificate. With an `amqp://` URL without an account, `broker_user` and `broker_password` stay too.',
+  ),
   replaced(
     'result_backend redis_host redis_port redis_db redis_username redis_password',
     'results of the connection',

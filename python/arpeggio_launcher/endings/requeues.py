@@ -9,7 +9,7 @@ from __future__ import annotations
 import contextlib
 
 from celery import Task
-from celery.exceptions import Reject, WorkerLostError
+from celery.exceptions import TimeLimitExceeded, WorkerLostError
 from celery.worker.request import Request
 
 from ..app_settings import AppSettings
@@ -56,7 +56,7 @@ class Requeues:
         if request.acknowledged or (isinstance(error, WorkerLostError) and ON_LOST_HEADER in request.request_dict):
             return 1
         is_late = self.is_late(request.task)
-        if error is None or isinstance(error, Reject):  # The application's own code has asked for it.
+        if not isinstance(error, (WorkerLostError, TimeLimitExceeded)):  # The application's own code has asked for it.
             return None if is_late else MOST_REJECTIONS
         return MOST_DEATHS if is_late else 1
 

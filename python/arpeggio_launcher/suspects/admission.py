@@ -44,6 +44,7 @@ class Admission:
     intake: Intake
     isolation: Isolation
     requests: RequestHook
+    _unused_slots: int = 0
 
     def admit(self, process_task: Callable[..., Any], worker: WorkController, request: Request) -> Any:
         self.requests.watch(request)  # A task's own Strategy need not make its requests through the hook.
@@ -51,9 +52,19 @@ class Admission:
             may_run = self._may_run(worker, request)
         except REDIS_ERRORS as error:
             may_run = self._may_run_without_redis(worker, request, error)
-        if not may_run:
-            return process_task(worker, NotRun())
-        return process_task(worker, request)
+        return process_task(worker, request) if may_run else self._free_slot(process_task, worker)
+
+    def _free_slot(self, process_task: Callable[..., Any], worker: WorkController) -> None:
+        """A loop: Celery gives the slot to the next request within the call, and hundreds in a row may not run."""
+        self._unused_slots += 1
+        if self._unused_slots > 1:
+            return
+        try:
+            while self._unused_slots > 0:
+                process_task(worker, NotRun())
+                self._unused_slots -= 1
+        finally:
+            self._unused_slots = 0
 
     def _may_run(self, worker: WorkController, request: Request) -> bool:
         headers, isolation = request.message.headers or {}, self.isolation
