@@ -24,6 +24,12 @@ const pools: Readonly<Record<string, string>> = {
 };
 const usualConcurrency = 2;
 const usualMaxReplicas = 4;
+// The image does not show how its worker is started, nor what the app's clients do.
+const ownOptions =
+  'CHOOSE: the options of your celery worker are not known here. If it has -P gevent, eventlet, threads or solo, write that as pool into celery. Without it, the pool runs prefork.';
+const ownProgram =
+  'CHOOSE: if a program of the app starts your worker, and not celery -A, app must name a module that prepares the same.';
+const ownCheck = 'If the app looks for a worker before it sends a task (inspect, ping), add minReplicas: 1.';
 
 /** The spec of a pool for these TaskQueues. */
 export function poolPassages(queues: readonly string[], found: FoundApp, options: InitOptions): readonly Passage[] {
@@ -37,7 +43,13 @@ export function poolPassages(queues: readonly string[], found: FoundApp, options
   return [
     { comments: queues.length > 1 ? [apart] : [], fields: { queues, runtime: 'Celery', image } },
     {
-      comments: [...kept.map((each) => whyKept[each]), ...entrypointComments(found), ...aboutBeat],
+      comments: [
+        ...kept.map((each) => whyKept[each]),
+        ...entrypointComments(found),
+        ...(pool === undefined ? [ownOptions] : []),
+        ownProgram,
+        ...aboutBeat,
+      ],
       fields: {
         celery: { app: options.app, ...defined({ pool, command, keep: kept.length === 0 ? undefined : kept, beat }) },
       },
@@ -47,6 +59,7 @@ export function poolPassages(queues: readonly string[], found: FoundApp, options
     {
       comments: [
         'CHOOSE: how many tasks one pod runs at once, and how many pods there may be. Without work there is none.',
+        ownCheck,
       ],
       fields: {
         concurrency: pool === 'solo' ? 1 : (app.concurrency ?? usualConcurrency),

@@ -83,6 +83,13 @@ describe('what init prints', () => {
     });
   });
 
+  test('asks for what only the command of the present worker and the clients of the app show', () => {
+    const comments = (app: Partial<AppDescription>) => printed(app).text.replaceAll(/\n *# /g, ' ');
+    expect(comments({})).toMatch(/-P gevent.* write that as pool into celery/);
+    expect(comments({ pool: 'gevent' })).not.toContain('-P gevent');
+    expect(comments({})).toMatch(/if a program of the app starts your worker.* add minReplicas: 1/s);
+  });
+
   test('gives canvases another queue if the app has one of the usual name', () => {
     const { text, specs } = printed({ queues: [queue('site'), queue('workflows')] });
     expect([specs['workflows'], specs['arpeggio-workflows']]).toEqual([{}, { canvases: { workflowAfter: '10s' } }]);
