@@ -1,44 +1,9 @@
-import { noticesOf, type Notice } from '#core/celery/settings/setting-notices.ts';
+import { troublesOf, type Concerns } from '#core/celery/settings/setting-concerns.ts';
+import { noticesOf } from '#core/celery/settings/setting-notices.ts';
 import type { SettingsSafeReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './condition-list.ts';
 
-/** What workers told about the settings of their application: by reason, the tasks or values in question. */
-export type Concerns = Readonly<Record<string, readonly string[]>>;
-
-/** The most tasks or values that the message names for one concern. Each missing queue is named. */
-const mostNamed = 5;
-
-type Concern = Exclude<SettingsSafeReason, 'AllSafe' | Notice>;
-
-/** A sentence for each concern, with the way out. The first that was found gives the condition its reason. */
-const sentences: Readonly<Record<Concern, (what: string) => string>> = {
-  ResultsElsewhere: (what) =>
-    `the workers store results by ${what}, where no workflow finds them: add ResultBackend to spec.celery.keep, or take backend out of the app and its tasks`,
-  SettingOverruled: (what) =>
-    `the app changes ${what} after the operator has set it, so tasks may be lost or run twice: take it out of its celeryd_init receiver`,
-  JsonRefused: (what) =>
-    `the workers accept only ${what}, and tasks of workflows are JSON: add 'json' to accept_content`,
-  ResultsNotJson: (what) =>
-    `results are written as ${what}, which workflows cannot read: set result_serializer = 'json'`,
-  ResultsIgnored: (what) =>
-    `results of ${what} are not stored, so a workflow fails at them: take out ignore_result and task_ignore_result, or upgrade to Celery 5.6`,
-  AcknowledgedEarly: (what) =>
-    `${what} is acknowledged before it runs, and lost if its pod dies: take acks_late=False out of its decorator, or set spec.acks: Early if that is meant`,
-  ClientsLookElsewhere: (what) =>
-    `the app looks for results in ${what}, and the workers store them in the connection of the queues, so get() and the app's own chords never end: add ResultBackend to spec.celery.keep, or set result_backend to the connection's address in all processes of the app`,
-  ClientsSendElsewhere: (what) =>
-    `the app's own broker is ${what}, and the workers take tasks from the broker of the connection, so tasks that its clients send never run here: set broker_url to the connection's address in all processes of the app`,
-  OwnStrategy: (what) =>
-    `${what} has its own Strategy, so messages that it keeps occupy slots, and a batch has at most spec.concurrency of them: raise spec.prefetch`,
-  PrefixDiffers: (what) =>
-    `the app has the global_keyprefix ${what}, and the workers use that of the connection, so clients of the app wait for ever: write it into the connection Secret, under the key in brackets`,
-  QueueArgumentsDiffer: (what) =>
-    `the broker refuses the app's declaration of ${what}, so the workers use the queue as it is, and clients of the app cannot send to it: write the app's arguments into queueArguments, maxPriority and queueType of the TaskQueue, then delete the queue in the broker when it is empty; or change the app`,
-  OptionRefused: (what) =>
-    `the workers have the option ${what}, which contradicts the pool: take it out of spec.celery.args, or take its variable CELERY_WORKER_… out of the image and the pool`,
-  QueueMissing: (what) =>
-    `the app sends tasks to ${what}, where they wait for ever if no other worker takes them: create a TaskQueue with this queueName, and list it in spec.queues of a pool`,
-};
+export type { Concerns };
 
 /**
  * Judges whether the settings of a Celery app would lose, double or hide work. Undefined while no worker has told them:
@@ -46,14 +11,10 @@ const sentences: Readonly<Record<Concern, (what: string) => string>> = {
  */
 export function judgeSettingsSafe(concerns: Concerns | undefined): Verdict | undefined {
   if (concerns === undefined) return undefined;
-  const found = (Object.keys(sentences) as Concern[]).filter((reason) => (concerns[reason] ?? []).length > 0);
-  const notices = noticesOf(concerns);
-  const troubles = found.map((each) =>
-    sentences[each]((concerns[each] ?? []).slice(0, each === 'QueueMissing' ? undefined : mostNamed).join(', ')),
-  );
-  const message = [...troubles, ...notices.map(({ sentence }) => sentence)].join('; ');
-  const [[reason], [notice]] = [found, notices];
-  if (reason !== undefined) return verdict('False', reason, message);
+  const [troubles, notices] = [troublesOf(concerns), noticesOf(concerns)];
+  const message = [...troubles, ...notices].map(({ sentence }) => sentence).join('; ');
+  const [[trouble], [notice]] = [troubles, notices];
+  if (trouble !== undefined) return verdict('False', trouble.reason, message);
   if (notice !== undefined)
     return verdict(notice.reason === 'CeleryUntested' ? 'Unknown' : 'True', notice.reason, message);
   return verdict('True', 'AllSafe', 'no setting of the Celery app loses, doubles or hides work');

@@ -75,6 +75,7 @@ def _notices_of(app: Celery) -> dict[str, list[str]]:
     from .pod import Pod
     from .pool_type import type_of
     from .servers import Servers
+    from .unsafe_settings import concerns_of_app
 
     conf = app.conf
     has_own_store = _scheme_of(conf.result_backend) not in ('', 'disabled', 'redis', 'rediss', 'sentinel')
@@ -87,7 +88,8 @@ def _notices_of(app: Celery) -> dict[str, list[str]]:
     if pod.pool_type == 'solo':
         settings.differing.discard('broker_heartbeat')
     told = {*URL_SETTINGS, *BROKER_PARTS, *RESULTS_PARTS, *(f'{key}.global_keyprefix' for key in PREFIX_KEYS)}
-    return notices_of(app, pod, settings.differing - told - {'worker_concurrency'}, bool(conf.task_acks_late))
+    notices = notices_of(app, pod, settings.differing - told - {'worker_concurrency'}, bool(conf.task_acks_late))
+    return {**concerns_of_app(app, pod), **notices}
 
 
 def _load(name: str) -> Celery:

@@ -1,8 +1,8 @@
 """Finds settings of the application with which work would be lost, done twice or hidden.
 
 The worker reports them with its lease, each as a reason with the tasks or values in question.
-`operator/conditions/settings-safe.ts` has the sentences. Only the worker can tell: it knows what the application had
-set before our settings, and what it has set after them.
+`core/celery/settings/setting-concerns.ts` has the sentences. For most only the worker can tell: it knows what the
+application had set before our settings, and what it has set after them.
 """
 
 from __future__ import annotations
@@ -23,20 +23,11 @@ BROKERS_OF_CONNECTIONS = ('redis', 'rediss', 'sentinel', 'amqp', 'amqps', 'pyamq
 def concerns_of(worker: WorkController, settings: AppSettings, pod: Pod, queues: set[str]) -> dict[str, list[str]]:
     app = worker.app
     conf, backend = app.conf, type(app.backend)
-    tasks = {name: task for name, task in app.tasks.items() if not name.startswith('celery.')}
-    accepts = [str(each).rsplit('/')[-1] for each in conf.accept_content or []]
-    # Later releases store a result if the message asks for it.
-    obeys_message = hasattr(trace, 'get_actual_ignore_result')
     found: dict[str, Collection[str]] = {
         'ResultsElsewhere': [] if issubclass(backend, RedisBackend) else [f'{backend.__module__}.{backend.__name__}'],
         'SettingOverruled': settings.overruled_in(conf),
-        'JsonRefused': [] if 'json' in accepts else accepts or ['nothing'],
-        'ResultsNotJson': [] if conf.result_serializer == 'json' else [str(conf.result_serializer)],
-        'ResultsIgnored': [] if obeys_message else [name for name, task in tasks.items() if task.ignore_result],
-        'AcknowledgedEarly': [name for name, task in tasks.items() if pod.acks_late and not task.acks_late],
         'ClientsLookElsewhere': _own_result_store(app),
         'ClientsSendElsewhere': _own_broker(app),
-        'OwnStrategy': [name for name, task in tasks.items() if pod.prefetch == 1 and task.Strategy != Task.Strategy],
         'OptionRefused': _refused_options(worker, pod),
         'PrefixDiffers': settings.other_prefixes,
         # The operator leaves out those that have a TaskQueue.
@@ -44,7 +35,29 @@ def concerns_of(worker: WorkController, settings: AppSettings, pod: Pod, queues:
     }
     if pod.keeps_result_store:
         # Workflows then use a result store of their own.
-        found.update(ResultsElsewhere=[], ResultsNotJson=[], ClientsLookElsewhere=[])
+        found.update(ResultsElsewhere=[], ClientsLookElsewhere=[])
+    return {**concerns_of_app(app, pod), **_first_names(found)}
+
+
+def concerns_of_app(app: Celery, pod: Pod) -> dict[str, list[str]]:
+    """Those that show without a worker, so that `kubectl arpeggio init` names them too."""
+    conf = app.conf
+    tasks = {name: task for name, task in app.tasks.items() if not name.startswith('celery.')}
+    accepts = [str(each).rsplit('/')[-1] for each in conf.accept_content or []]
+    # Later releases store a result if the message asks for it.
+    obeys_message = hasattr(trace, 'get_actual_ignore_result')
+    is_readable = pod.keeps_result_store or conf.result_serializer == 'json'
+    found: dict[str, Collection[str]] = {
+        'JsonRefused': [] if 'json' in accepts else accepts or ['nothing'],
+        'ResultsNotJson': [] if is_readable else [str(conf.result_serializer)],
+        'ResultsIgnored': [] if obeys_message else [name for name, task in tasks.items() if task.ignore_result],
+        'AcknowledgedEarly': [name for name, task in tasks.items() if pod.acks_late and not task.acks_late],
+        'OwnStrategy': [name for name, task in tasks.items() if pod.prefetch == 1 and task.Strategy != Task.Strategy],
+    }
+    return _first_names(found)
+
+
+def _first_names(found: dict[str, Collection[str]]) -> dict[str, list[str]]:
     return {reason: sorted(what)[: 200 if reason == 'QueueMissing' else 5] for reason, what in found.items() if what}
 
 

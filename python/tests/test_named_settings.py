@@ -151,6 +151,20 @@ def test_init_names_what_its_pool_will_not_take_over():
     }
 
 
+@pytest.mark.parametrize(
+    ('settings', 'of_task', 'named'),
+    [
+        ({'accept_content': ['pickle']}, {}, {'JsonRefused': ['pickle']}),
+        ({'result_serializer': 'pickle'}, {}, {'ResultsNotJson': ['pickle']}),
+        ({'result_serializer': 'pickle', 'result_backend': 'rpc://'}, {}, {}),
+        ({}, {'acks_late': False}, {'AcknowledgedEarly': ['pay']}),
+        ({}, {'Strategy': 'shop.batches:strategy'}, {'OwnStrategy': ['pay']}),
+    ],
+)
+def test_init_names_what_its_pool_will_call_unsafe(settings, of_task, named):
+    assert describe(app_with(settings, **of_task))['settings'] == named
+
+
 def test_the_worker_goes_where_the_connection_says(pod_with):
     own = {'broker_vhost': 'old', 'broker_port': 1, 'broker_host': 'old.invalid', 'broker_transport': 'redis'}
     app = app_with({**own, 'broker_use_ssl': True, 'redis_password': 'old', 'redis_backend_use_ssl': {'a': 1}})

@@ -27,7 +27,7 @@ export const appDescriptionSchema = z.object({
   /** `beat_scheduler`, unless it is Celery's default. */
   beatScheduler: optionalText,
   hasDjangoBeat: z.boolean(),
-  /** The names of settings, by the reasons of `noticesOf`. */
+  /** The names of settings, by the reasons of `troublesOf` and `noticesOf`. */
   settings: z.record(z.string(), z.array(z.string())),
   gpuModules: z.array(z.string()),
   /** Whether Python finds packages through the image's HOME. */

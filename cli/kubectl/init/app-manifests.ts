@@ -1,3 +1,4 @@
+import { troublesOf } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
 import { taskQueuesOfApp } from '#core/from-celery/task-queues-of-app.ts';
 import { defaultConnectionName } from '#core/resources/task-queue.ts';
@@ -113,7 +114,7 @@ function headComments(app: AppDescription, options: Options): readonly string[] 
     `The Celery app ${options.app} of ${options.pod.image}. Tasks: ${Object.keys(app.tasks).length}. Queues: ${app.queues.length}.`,
     'Queues that only calls name, as in apply_async(queue=…), cannot be found. Add a TaskQueue for each.',
     ...connectionComments(app, options),
-    ...noticesOf(app.settings).map(({ sentence }) => `NOTE: ${sentence}.`),
+    ...[...troublesOf(app.settings), ...noticesOf(app.settings)].map(({ sentence }) => `NOTE: ${sentence}.`),
     ...[...doubts].flatMap(([doubt, tasks]) => {
       const names = `${tasks
         .slice(0, 5)

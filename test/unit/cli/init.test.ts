@@ -178,3 +178,11 @@ test('settings that a pool replaces or does not know are named, and so is a newe
     '# NOTE: the pool replaces settings of the app: worker_pool by celery.pool.',
   ]);
 });
+
+test('a setting that the pool will call unsafe is named first, with the way out', () => {
+  const { text } = printed({ settings: { SettingsUnknown: ['task_ack'], JsonRefused: ['pickle'] } });
+  expect(text.match(/^# NOTE: .*/gm)).toEqual([
+    expect.stringMatching(/accept only pickle.* add 'json' to accept_content/),
+    expect.stringContaining('not known what task_ack'),
+  ]);
+});

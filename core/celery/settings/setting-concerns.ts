@@ -1,0 +1,48 @@
+import type { SettingsSafeReason } from '../../resources/reasons.ts';
+import type { Notice } from './setting-notices.ts';
+
+/** What workers told about the settings of their application: by reason, the tasks or values in question. */
+export type Concerns = Readonly<Record<string, readonly string[]>>;
+
+/** The most tasks or values that the message names for one concern. Each missing queue is named. */
+const mostNamed = 5;
+
+type Concern = Exclude<SettingsSafeReason, 'AllSafe' | Notice>;
+
+/** A sentence for each concern, with the way out. The first that was found gives the condition its reason. */
+const sentences: Readonly<Record<Concern, (what: string) => string>> = {
+  ResultsElsewhere: (what) =>
+    `the workers store results by ${what}, where no workflow finds them: add ResultBackend to spec.celery.keep, or take backend out of the app and its tasks`,
+  SettingOverruled: (what) =>
+    `the app changes ${what} after the operator has set it, so tasks may be lost or run twice: take it out of its celeryd_init receiver`,
+  JsonRefused: (what) =>
+    `the workers accept only ${what}, and tasks of workflows are JSON: add 'json' to accept_content`,
+  ResultsNotJson: (what) =>
+    `results are written as ${what}, which workflows cannot read: set result_serializer = 'json'`,
+  ResultsIgnored: (what) =>
+    `results of ${what} are not stored, so a workflow fails at them: take out ignore_result and task_ignore_result, or upgrade to Celery 5.6`,
+  AcknowledgedEarly: (what) =>
+    `${what} is acknowledged before it runs, and lost if its pod dies: take acks_late=False out of its decorator, or set spec.acks: Early if that is meant`,
+  ClientsLookElsewhere: (what) =>
+    `the app looks for results in ${what}, and the workers store them in the connection of the queues, so get() and the app's own chords never end: add ResultBackend to spec.celery.keep, or set result_backend to the connection's address in all processes of the app`,
+  ClientsSendElsewhere: (what) =>
+    `the app's own broker is ${what}, and the workers take tasks from the broker of the connection, so tasks that its clients send never run here: set broker_url to the connection's address in all processes of the app`,
+  OwnStrategy: (what) =>
+    `${what} has its own Strategy, so messages that it keeps occupy slots, and a batch has at most spec.concurrency of them: raise spec.prefetch`,
+  PrefixDiffers: (what) =>
+    `the app has the global_keyprefix ${what}, and the workers use that of the connection, so clients of the app wait for ever: write it into the connection Secret, under the key in brackets`,
+  QueueArgumentsDiffer: (what) =>
+    `the broker refuses the app's declaration of ${what}, so the workers use the queue as it is, and clients of the app cannot send to it: write the app's arguments into queueArguments, maxPriority and queueType of the TaskQueue, then delete the queue in the broker when it is empty; or change the app`,
+  OptionRefused: (what) =>
+    `the workers have the option ${what}, which contradicts the pool: take it out of spec.celery.args, or take its variable CELERY_WORKER_… out of the image and the pool`,
+  QueueMissing: (what) =>
+    `the app sends tasks to ${what}, where they wait for ever if no other worker takes them: create a TaskQueue with this queueName, and list it in spec.queues of a pool`,
+};
+
+/** The settings that would lose, double or hide work (`python/arpeggio_launcher/unsafe_settings.py`). */
+export function troublesOf(concerns: Concerns): readonly { readonly reason: Concern; readonly sentence: string }[] {
+  return (Object.keys(sentences) as Concern[]).flatMap((reason) => {
+    const names = (concerns[reason] ?? []).slice(0, reason === 'QueueMissing' ? undefined : mostNamed);
+    return names.length === 0 ? [] : [{ reason, sentence: sentences[reason](names.join(', ')) }];
+  });
+}
