@@ -3,12 +3,13 @@
 Where several wrappers stand in one line, the first is called first. If a release lacks one of these names, the worker
 does not start, and its pool names it (`CeleryUnsupported`).
 
-Four attributes of single objects are replaced as well: `run` of each task (`task_wrappers.py`;
-`stand_ins/around_tasks.py` also wraps a task's own `__call__` and `before_start`),
-`store_result` of an app's own result store and `run` of `celery.accumulate` (`second_result_store.py`),
-`on_task_request` of the consumer (`on_rabbitmq/intake.py`), and its `timer` while the handler of a task is made
-(`eta_schedule/early_messages.py`). Celery's own signals are connected in `run_worker.py`, and its
-hook `Task.Request` is used in `endings/`.
+Some attributes of single objects are replaced as well:
+- of each task `run` (`task_wrappers.py`), and its own `__call__` and `before_start` (`stand_ins/around_tasks.py`)
+- `store_result` of an app's own result store, and `run` of `celery.accumulate` (`second_result_store.py`)
+- of the consumer `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and `timer` while the handler of a task is made
+  (`eta_schedule/early_messages.py`)
+
+Prefer what Celery offers: signals (`run_worker.py`), a bootstep (`consumer_step.py`) or `Task.Request` (`endings/`).
 """
 
 from __future__ import annotations
