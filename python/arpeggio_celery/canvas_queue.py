@@ -11,6 +11,7 @@ from amqp.exceptions import NotFound
 from celery import Celery
 from kombu import Connection, serialization
 
+from .steps import Options
 from .unsupported import UnsupportedCanvas
 
 RUN_TASK = 'arpeggio.run'
@@ -64,7 +65,7 @@ class CanvasQueue:
             return False
         return True
 
-    def publish(self, canvas: object, settings: Mapping[str, Any], options: Mapping[str, Any]) -> str:
+    def publish(self, canvas: object, settings: Mapping[str, Any], options: Options, more_headers: Options) -> str:
         """Returns the id of the message. Receivers of signals do not see it: for the app it is no task."""
         conf, run_id = self._app.conf, str(uuid4())
         kwargs = {**settings, 'as_celery': True}
@@ -86,7 +87,7 @@ class CanvasQueue:
                 delivery_mode=2,
                 retry=conf.task_publish_retry if options.get('retry') is None else options['retry'],
                 retry_policy={**conf.task_publish_retry_policy, **(options.get('retry_policy') or {})},
-                headers=headers,
+                headers={**headers, **more_headers},
                 **properties,
             )
         return run_id

@@ -6,9 +6,11 @@ import functools
 from typing import Any, NoReturn
 
 from celery import Celery, Task
+from celery.app.routes import MapRoute
 from celery.utils.functional import arity_greater
 
 from .destination import NoSingleQueue, queue_of
+from .effects import Effects, home_of, is_of_app
 from .steps import Call, Options
 from .unsupported import UnsupportedCanvas
 
@@ -46,8 +48,9 @@ class LaterResult:
 class Draft:
     """Goes to `apply_async` as the producer. `send_task` notes the message here, and sends nothing."""
 
-    def __init__(self, app: Celery, call: Call, has_input: bool) -> None:
+    def __init__(self, app: Celery, effects: Effects, call: Call, has_input: bool) -> None:
         self._app = app
+        self._effects = effects
         self._call = call
         self._input = (LaterResult(),) if has_input and not call.sig.immutable else ()
         self._noted: list[tuple[str, tuple[Any, ...], Options, Options]] = []
@@ -65,13 +68,18 @@ class Draft:
         name = call.sig.task
         needs_result = f'apply_async or the router of {name} needs the result of the step before'
         try:
-            self._apply(task, is_errback and _is_called_in_place(task), is_sent_at_once)
+            apply = functools.partial(self._apply, task, is_errback and _is_called_in_place(task), is_sent_at_once)
+            modules = _modules_with_hooks(self._app, task)
+            if modules:
+                self._effects.run(f'apply_async of {name}', apply, modules)
+            else:
+                apply()
             if len(self._noted) != 1 or self._noted[0][0] != name:
                 raise UnsupportedCanvas(f'apply_async of {name} does not send the task at once, or not only once')
             _, args, call.kwargs, options = self._noted[0]
             call.options = self._routed(task, args, options)
         except Exception as error:
-            if not self._input or isinstance(error, UnsupportedCanvas):
+            if is_sent_at_once or isinstance(error, UnsupportedCanvas):
                 raise
             raise UnsupportedCanvas(f'{needs_result}, or raises {type(error).__name__}') from error
         if self._input and (self._input[0].is_read or not args or args[0] is not self._input[0]):
@@ -81,6 +89,9 @@ class Draft:
     def _apply(self, task: Task | None, is_called_in_place: bool, is_sent_at_once: bool) -> None:
         call = self._call
         args, options = (*self._input, *call.args), {**call.options, 'producer': self}
+        if options.get('headers'):
+            # Hooks write into it, and it belongs to the caller's signature or to several steps.
+            options['headers'] = dict(options['headers'])
         if task is not None and not is_called_in_place:
             try:
                 task.apply_async(args, dict(call.kwargs), **options)
@@ -98,7 +109,9 @@ class Draft:
             raise UnsupportedCanvas(f'apply_async of {name} adds a callback or names a connection')
         router = options.get('router') or self._app.amqp.router
         asked = {key: value for key, value in options.items() if key not in NOT_FOR_ROUTER}
-        route = router.route(asked, options.get('route_name') or name, args, self._call.kwargs, task)
+        ask = functools.partial(router.route, asked, options.get('route_name') or name, args, self._call.kwargs, task)
+        is_table = not is_of_app(router.route) and all(isinstance(each, MapRoute) for each in router.routes or ())
+        route = ask() if is_table else self._effects.run(f'the router of {name}', ask)
         try:
             queue = queue_of(route, self._app.amqp.queues, self._app.conf.task_default_queue)
         except NoSingleQueue as reason:
@@ -112,6 +125,17 @@ def task_of(call: Call) -> Task | None:
         return call.sig.type
     except KeyError:
         return None
+
+
+def _modules_with_hooks(app: Celery, task: Task | None) -> set[str]:
+    """Where the app has written its own steps on the way from `apply_async` to the message."""
+    owners = (
+        [(app, 'send_task')]
+        if task is None
+        else [(task.app, 'send_task'), (task, 'apply_async'), (task, 'shadow_name')]
+    )
+    found = (vars(each).get(name) for owner, name in owners for each in (owner, *owner.__class__.__mro__))
+    return {home_of(each) for each in found if each is not None and is_of_app(each)}
 
 
 def _is_called_in_place(task: Task | None) -> bool:

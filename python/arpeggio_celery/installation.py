@@ -11,13 +11,14 @@ from typing import Any, Callable, Mapping
 from celery import Celery, Task, canvas
 
 from .draft import Draft
+from .native_mark import with_marks
 from .sender import Sender
 from .steps import OWN_OPTION
 from .unsupported import OptedOut, UnsupportedCanvas
 
 SENDER_ATTRIBUTE = '_arpeggio_sender'
 COMPOSITES = (canvas._chain, canvas.group, canvas._chord)
-# Workers apply signatures from these modules: the next step of a native chain, a retry, a replacement, an errback.
+# These modules apply the parts of a canvas that is under way. It has no marks if its client lacks the package.
 MACHINERY = ('celery.app.', 'celery.backends.', 'celery.worker.', 'arpeggio_celery.', 'arpeggio_launcher.')
 # A signature with one of these is a part of a canvas that Celery already runs.
 OF_NATIVE_CANVAS = ('chain', 'chord', 'replaced_task_nesting')
@@ -26,11 +27,12 @@ _lock = threading.Lock()
 _is_wrapped = False
 
 
-def install(app: Celery, *, queue: str = 'workflows', fallback: bool = True) -> None:
+def install(app: Celery, *, queue: str = 'workflows', fallback: bool = True, trust_hooks: bool = False) -> None:
     """Sends the app's chains, groups, chords and signatures with callbacks through Arpeggio from now on.
 
     `queue` is the broker's name for the TaskQueue that has `canvases`. A canvas that cannot go through Arpeggio runs
     natively, and the log says why. With `fallback=False` it raises `UnsupportedCanvas` instead.
+    With `trust_hooks=True`, hooks may have their effects when the canvas is sent, also for a step that never runs.
     A second call replaces the options of the first. No call reads the app's settings or connects to a server.
     """
     global _is_wrapped
@@ -42,7 +44,7 @@ def install(app: Celery, *, queue: str = 'workflows', fallback: bool = True) -> 
         if not _is_wrapped:
             _wrap_celery()
             _is_wrapped = True
-    setattr(app, SENDER_ATTRIBUTE, Sender(app, queue, fallback))
+    setattr(app, SENDER_ATTRIBUTE, Sender(app, queue, fallback, trust_hooks))
 
 
 def is_installed(app: Celery) -> bool:
@@ -60,6 +62,8 @@ def _wrap_celery() -> None:
         draft = options.get('producer')
         if isinstance(draft, Draft):
             return draft.note(app, name, args, kwargs, options)
+        if is_installed(app):
+            args, options = with_marks(name, args, options)
         return send_task(app, name, args, kwargs, *more, **options)
 
     @functools.wraps(apply)
@@ -93,7 +97,7 @@ def _through_arpeggio(native: Callable[..., Any]) -> Callable[..., Any]:
 
 def _is_new_canvas(sig: canvas.Signature, of_call: Mapping[str, Any]) -> bool:
     options = {**sig.options, **of_call}
-    if any(options.get(name) for name in OF_NATIVE_CANVAS):
+    if options.get(OWN_OPTION) is False or any(options.get(name) for name in OF_NATIVE_CANVAS):
         return False
     if isinstance(sig, canvas.group) and (of_call.get('link') or of_call.get('link_error')):
         return False  # Celery refuses this call, and says what to write.

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Any, NamedTuple
+from typing import Any, Iterator, NamedTuple
 from uuid import uuid4
 
-from celery import Celery, signals
+from celery import Celery
 
 from .draft import Draft
+from .effects import Effects
+from .receivers import Receivers
 from .steps import Call, Options, Steps
 
 # The arguments of `create_task_message` that have the names of options.
@@ -29,36 +31,43 @@ class Origin(NamedTuple):
 
 
 class Messages:
-    def __init__(self, app: Celery) -> None:
+    def __init__(self, app: Celery, effects: Effects) -> None:
         self._app = app
+        self._effects = effects
+        self._receivers = Receivers(effects)
         self._inherits_priority = app.conf.task_inherit_parent_priority
         self._calls: list[tuple[Call, Origin]] = []
+        self._without_id: set[Call] = set()
 
     def draft(self, steps: Steps) -> None:
+        placed = list(_placed(steps, Origin()))
+        self._without_id = {call for call, _ in placed if 'task_id' not in call.options}
+        # First steps come last: if an effect escapes the watch, a fall-back for a later step finds them untouched.
+        for call, origin in sorted(placed, key=lambda each: not each[1].gives_input):
+            call.options.setdefault('task_id', str(uuid4()))
+            Draft(self._app, self._effects, call, origin.gives_input).complete(
+                origin.is_errback, not origin.gives_input
+            )
         task = self._app.current_worker_task
         if not task:
-            self._draft_steps(steps, Origin())
+            self._relate_steps(steps, Origin())
             return
         request = task.request
         priority = (request.delivery_info or {}).get('priority')
-        self._draft_steps(steps, Origin(request.id, request.root_id or request.id, priority))
+        self._relate_steps(steps, Origin(request.id, request.root_id or request.id, priority))
 
-    def _draft_steps(self, steps: Steps, origin: Origin) -> Origin:
+    def _relate_steps(self, steps: Steps, origin: Origin) -> Origin:
         for step in steps:
             if isinstance(step, Call):
-                origin = self._draft_call(step, origin)
+                origin = self._relate_call(step, origin)
                 continue
-            group_id, last = step.options.setdefault('task_id', str(uuid4())), origin
-            for index, member in enumerate(step.members):
-                member[-1].options.update(group_id=group_id, group_index=index)
-                last = self._draft_steps(member, origin)
+            last = origin
+            for member in step.members:
+                last = self._relate_steps(member, origin)
             origin = last._replace(gives_input=True)
         return origin
 
-    def _draft_call(self, call: Call, origin: Origin) -> Origin:
-        has_own_id = 'task_id' in call.options
-        call.options.setdefault('task_id', str(uuid4()))
-        Draft(self._app, call, origin.gives_input).complete(origin.is_errback, not origin.gives_input)
+    def _relate_call(self, call: Call, origin: Origin) -> Origin:
         options = call.options
         options['root_id'] = options.get('root_id') or origin.root_id or options['task_id']
         options['parent_id'] = origin.id if origin.gives_input else options.get('parent_id') or origin.id
@@ -67,18 +76,18 @@ class Messages:
         self._calls.append((call, origin))
         after = Origin(options['task_id'], options['root_id'], options.get('priority'), True, origin.is_errback)
         for steps in call.links:
-            self._draft_steps(steps, after)
+            self._relate_steps(steps, after)
         for steps in call.errbacks:
-            self._draft_steps(steps, after._replace(is_errback=True))
+            self._relate_steps(steps, after._replace(is_errback=True))
         if origin.is_errback:
             # Which task fails is not known yet, and one errback of several tasks must look the same on each.
-            for name in ('root_id', 'parent_id', *(() if has_own_id else ('task_id',))):
+            for name in ('root_id', 'parent_id', *(('task_id',) if call in self._without_id else ())):
                 del options[name]
         return after
 
     def announce(self) -> None:
         """Sends the signals. Most errbacks never run, so they only get what receivers gave the first task."""
-        if not (signals.before_task_publish.receivers or signals.after_task_publish.receivers):
+        if not self._receivers.exist():
             return
         of_first: Options | None = None
         for call, origin in self._calls:
@@ -100,13 +109,27 @@ class Messages:
         headers.update(own)
         properties['priority'] = options.get('priority')
         before = dict(headers)
-        message = {'sender': name, 'body': body, 'headers': headers, 'exchange': '', 'routing_key': options['queue']}
-        signals.before_task_publish.send(**message, properties=properties, declare=[], retry_policy={})
-        # At once: a tracer ends here the span that it has just begun, and a state that a receiver stores, such as SENT,
-        # must not replace the result of a quick task.
-        signals.after_task_publish.send(**message)
+        self._receivers.tell(name, properties, body=body, headers=headers, exchange='', routing_key=options['queue'])
         changed = {key: value for key, value in headers.items() if key not in before or before[key] is not value}
         options['headers'] = {**{key: value for key, value in own.items() if key in headers}, **changed}
         options['priority'] = properties.get('priority')
         call.args, call.kwargs = tuple(body[0][has_input:]), body[1]
         return changed
+
+
+def _placed(steps: Steps, origin: Origin) -> Iterator[tuple[Call, Origin]]:
+    """Each call, with whether it gets a result and is an errback. Gives groups their ids, and members their places."""
+    for step in steps:
+        after = origin._replace(gives_input=True)
+        if isinstance(step, Call):
+            yield step, origin
+            for handler in step.links:
+                yield from _placed(handler, after)
+            for handler in step.errbacks:
+                yield from _placed(handler, after._replace(is_errback=True))
+        else:
+            group_id = step.options.setdefault('task_id', str(uuid4()))
+            for index, member in enumerate(step.members):
+                member[-1].options.update(group_id=group_id, group_index=index)
+                yield from _placed(member, origin)
+        origin = after

@@ -11,6 +11,7 @@ from celery.result import GroupResult
 
 from .canvas_queue import CanvasQueue
 from .draft import task_of
+from .effects import Effects
 from .far_future import require_near_start
 from .messages import Messages
 from .result_tree import WORKFLOW_ATTRIBUTE, results_of
@@ -18,14 +19,17 @@ from .steps import OWN_OPTION, Call, Given, Options, StepReader, calls_in
 from .unsupported import UnsupportedCanvas
 from .wire import written
 
+TRACE_HEADER = 'traceparent'
+
 logger = logging.getLogger('arpeggio_celery')
 
 
 class Sender:
-    def __init__(self, app: Celery, queue: str, may_fall_back: bool) -> None:
+    def __init__(self, app: Celery, queue: str, may_fall_back: bool, trusts_hooks: bool) -> None:
         self._app = app
         self._queue = CanvasQueue(app, queue)
         self._may_fall_back = may_fall_back
+        self._effects = Effects(are_harmless=trusts_hooks)
         self._said: set[str] = set()
 
     def send(self, sig: canvas.Signature, args: tuple[Any, ...], kwargs: Options, options: Options) -> Any:
@@ -36,21 +40,21 @@ class Sender:
         calls = list(calls_in(steps, with_handlers=True))
         if not calls:
             return None
-        # Hooks may have effects, so all that is known without them is checked first.
+        # Hooks run only up to their first effect, so Celery can still take over at any point before `publish`.
         self._check_app(of_call)
         if self._may_fall_back and of_call.get(OWN_OPTION) is None:
             require_near_start(steps)
         for call in calls:
             self._check_call(call)
         self._queue.require_reader(of_call.get('producer'))
-        messages = Messages(app)
+        messages = Messages(app, self._effects)
         messages.draft(steps)
         for call in calls:
             _require_json(call.options.get('serializer') or 'json', f'the task {call.sig.task}')
         messages.announce()
         # A GroupResult subscribes to its members when it is made, which must be before they can end.
         results = results_of(app, steps)
-        run_id = self._queue.publish(written(steps), settings, of_call)
+        run_id = self._queue.publish(written(steps), settings, of_call, _trace_of(calls[0]))
 
         # For a group whose only member ends in a group, Celery returns that one.
         if len(results) == 1 and isinstance(results[0], GroupResult) and len(results[0]) == 1:
@@ -87,6 +91,12 @@ class Sender:
         _require_json(call.options.get('serializer') or default, f'the task {name}')
         if task is not None and task.app is not self._app and task.app.conf.broker_url != self._app.conf.broker_url:
             raise UnsupportedCanvas(f'the task {name} belongs to an app with another broker')
+
+
+def _trace_of(first: Call) -> Options:
+    """A tracer hears only of tasks. The run joins the trace that it gave the first one."""
+    headers = first.options.get('headers') or {}
+    return {TRACE_HEADER: headers[TRACE_HEADER]} if TRACE_HEADER in headers else {}
 
 
 def _require_json(serializer: str, owner: str) -> None:

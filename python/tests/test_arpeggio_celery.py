@@ -1,8 +1,14 @@
 """What the package sends, and when it leaves a canvas to Celery. The broker is kombu's own in memory."""
 
+import contextvars
 import json
+import logging
+import os
 import pickle
 import re
+import sqlite3
+import sys
+import threading
 import time
 import uuid
 from datetime import datetime
@@ -32,8 +38,17 @@ def app(monkeypatch):
     return app
 
 
+@pytest.fixture
+def folder(tmp_path_factory):
+    return tmp_path_factory.mktemp('locks')
+
+
 def anything(*args, **kwargs):
     return 1
+
+
+def at_most_one(value=None):
+    return value
 
 
 def double(n):
@@ -140,6 +155,7 @@ def test_a_frozen_canvas_keeps_its_ids(app):
 def test_receivers_hear_of_one_task_before_and_after_and_then_of_the_next(app):
     a, b, c, *_ = signatures(app)
     heard = []
+    arpeggio_celery.install(app, queue=app.canvases, trust_hooks=True)
 
     def before(sender, headers, body, properties, **_):
         heard.append((sender, list(body[0])))
@@ -232,6 +248,194 @@ def test_a_task_that_is_sent_after_a_commit_is_sent_once(app):
     for send in on_commit:
         send()
     assert natively_sent(app) == ['late']
+
+
+class FileLock(Task):
+    """A duplicate is dropped without a word."""
+
+    def apply_async(self, args=None, kwargs=None, **options):
+        try:
+            os.mkdir(self.folder / self.name)
+        except Exception:
+            return None
+        return super().apply_async(args, kwargs, **options)
+
+    def held(self):
+        return os.listdir(self.folder)
+
+
+class RowAfterSending(Task):
+    def apply_async(self, args=None, kwargs=None, **options):
+        result = super().apply_async(args, kwargs, **options)
+        self.database.execute('insert into held values (?)', (self.name,))
+        return result
+
+    def held(self):
+        return [name for (name,) in self.database.execute('select * from held')]
+
+
+class SetLock(Task):
+    def apply_async(self, args=None, kwargs=None, **options):
+        if self.name in self.names:
+            raise LookupError('already queued')
+        self.names.add(self.name)
+        return super().apply_async(args, kwargs, **options)
+
+    def held(self):
+        return list(self.names)
+
+
+class DictLock(Task):
+    def apply_async(self, args=None, kwargs=None, **options):
+        return super().apply_async(args, kwargs, **options) if self.lock() else None
+
+    def lock(self):
+        is_free = self.name not in self.times
+        self.times[str(self.name)] = time.time()
+        return is_free
+
+    def held(self):
+        return list(self.times)
+
+
+@pytest.mark.parametrize('base', [FileLock, RowAfterSending, SetLock, DictLock])
+@pytest.mark.parametrize(
+    ('source', 'first', 'held'),
+    [
+        ('(x | y)()', ['x'], ['x']),
+        ('(x | reads)()', ['x'], ['x']),
+        ('group(x, y, reads)(1)', ['x', 'y', 'reads'], ['x', 'y']),
+        ('(a | y.set(immutable=True))()', ['a'], []),
+        ('(a | b).on_error(y.set(immutable=True))()', ['a'], []),
+    ],
+)
+def test_a_hook_has_its_effect_once_and_only_for_a_step_that_is_sent(app, folder, base, source, first, held):
+    database = sqlite3.connect(':memory:')
+    database.execute('create table held (name)')
+    shared = {'base': base, 'folder': folder, 'database': database, 'names': set(), 'times': {}}
+    x, y = (task(app, name, at_most_one, **shared) for name in 'xy')
+    names = {'x': x.s(), 'y': y.s(), 'reads': task(app, 'reads', base=ReadsResult).s(), 'group': group}
+    eval(source, {**names, **dict(zip('ab', signatures(app)))})
+    assert (natively_sent(app), sorted(x.held()), sys.getprofile()) == (first, held, None)
+    database.close()
+
+
+def test_a_hook_that_sends_by_a_producer_of_its_own_sends_once(app):
+    class OwnProducer(Task):
+        def apply_async(self, args=None, kwargs=None, producer=None, **options):
+            return super().apply_async(args, kwargs, **options)
+
+    own = task(app, 'own', base=OwnProducer)
+    (own.s() | own.si())()
+    assert natively_sent(app) == ['own']
+
+
+def test_an_effect_that_is_not_seen_loses_no_canvas_that_falls_back_for_a_later_step(app, folder):
+    arpeggio_celery.install(app, queue=app.canvases, trust_hooks=True)
+    (task(app, 'x', base=FileLock, folder=folder).s() | task(app, 'reads', base=ReadsResult).s())()
+    assert natively_sent(app) == ['x']
+
+
+@pytest.mark.parametrize('hook', ['router', 'send_task', 'before_task_publish', 'after_task_publish'])
+def test_other_hooks_with_effects_are_left_to_celery_too_and_are_named(app, folder, caplog, hook):
+    a, b, *_ = signatures(app)
+
+    def lock(name=None, *_, sender=None, **__):
+        (folder / (name or sender)).mkdir()
+
+    if hook == 'router':
+        app.conf.task_routes = [lock]
+    elif hook == 'send_task':
+        app.send_task = lambda *args, **options: lock(*args) or Celery.send_task(app, *args, **options)
+    else:
+        getattr(signals, hook).connect(lock)
+    (a | b)()
+    signals.before_task_publish.disconnect(lock)
+    signals.after_task_publish.disconnect(lock)
+    assert (natively_sent(app), os.listdir(folder)) == (['a'], ['a'])
+    assert ['may have an effect' in each and 'posix.mkdir' in each for each in said(caplog)] == [True]
+
+
+tenant = contextvars.ContextVar('tenant', default='acme')
+of_thread = threading.local()
+
+
+class WithTenant(Task):
+    def apply_async(self, args=None, kwargs=None, **options):
+        import colorsys  # noqa: F401 (an import reads files)
+
+        logging.getLogger('shop').warning('sending %s', self.name)
+        options.setdefault('headers', {})['tenant'] = tenant.get()
+        self.headers_in(options).update(user=getattr(of_thread, 'user', None), step=self.name)
+        options['headers']['request'] = f'{uuid.uuid4()} {datetime.now()} {os.getpid()} {json.dumps(kwargs)}'
+        return super().apply_async(args, kwargs, **options)
+
+    def headers_in(self, options):
+        return options['headers']
+
+
+def test_a_hook_that_only_adds_headers_goes_through_arpeggio_and_changes_no_signature(app, caplog):
+    canvas = group(task(app, name, base=WithTenant).s() for name in 'xy').set(headers={'own': 1})
+    canvas()
+    headers = [each['options']['headers'] for each in sent(app)['kwargs']['tasks'][0]['kwargs']['tasks']]
+    assert [(each['own'], each['tenant'], each['step']) for each in headers] == [(1, 'acme', 'x'), (1, 'acme', 'y')]
+    assert (canvas.options['headers'], said(caplog)) == ({'own': 1}, [])
+
+
+def test_a_profiler_is_left_in_place(app):
+    def profiler(*_):
+        pass
+
+    canvas = chain(task(app, 'x', base=WithTenant).s())
+    sys.setprofile(profiler)
+    try:
+        canvas()
+        assert sys.getprofile() is profiler
+    finally:
+        sys.setprofile(None)
+    assert natively_sent(app) == ['x']
+
+
+def test_the_error_of_a_later_hook_does_not_reach_the_caller(app):
+    class Refuses(Task):
+        def apply_async(self, *_, **__):
+            raise PermissionError
+
+    (app.tasks['a'].s() | task(app, 'x', base=Refuses).si())()
+    assert natively_sent(app) == ['a']
+
+
+@pytest.mark.parametrize(
+    ('source', 'rest', 'first'),
+    [
+        ('chord([a], b | c).apply_async(arpeggio=False)', 'embed["chord"]', ['b']),
+        ('chord([a.set(arpeggio=False)], group(b, c))()', 'embed["chord"]', ['b', 'c']),
+        ('chord([a], b.on_error(c)).apply_async(arpeggio=False)', 'embed["chord"]', ['b']),
+        ('(a | group(b, c)).apply_async(arpeggio=False)', 'embed["chain"][-1]', ['b', 'c']),
+        ('(a | group(b, c)).apply_async(serializer="pickle")', 'embed["chain"][-1]', ['b', 'c']),
+        ('a.apply_async(link=b | c, arpeggio=False)', 'embed["callbacks"][0]', ['b']),
+        ('a.apply_async(link_error=b | c, arpeggio=False)', 'embed["errbacks"][0]', ['b']),
+        ('polling() or chord([a], b | c).apply_async(arpeggio=False)', 'args[1]', ['b']),
+    ],
+)
+def test_the_rest_of_a_native_canvas_stays_with_celery_whoever_sends_it(app, source, rest, first):
+    def polling():
+        app.backend.apply_chord = lambda of, body, **_: app.backend.fallback_chord_unlock(app.GroupResult(*of), body)
+
+    eval(source, {'chord': chord, 'group': group, 'polling': polling, **dict(zip('abc', signatures(app)))})
+    message = taken(app, app.conf.task_default_queue)[0]
+    args, _, embed = pickle.loads(message.body) if 'pickle' in source else message.payload
+    app.signature(eval(rest, {'args': args, 'embed': embed})).delay([1])
+    assert natively_sent(app) == first
+
+
+def test_a_callback_of_a_native_call_still_goes_through_arpeggio_by_itself(app):
+    a, b, c, *_ = signatures(app)
+    callback = b | c
+    a.apply_async(link=callback, arpeggio=False)
+    assert natively_sent(app) == ['a']
+    callback()
+    assert outline(sent(app)) == '(b | c)'
 
 
 def test_plain_calls_other_apps_and_canvases_that_opt_out_stay_with_celery_without_a_word(app, caplog):

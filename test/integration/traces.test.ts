@@ -1,6 +1,9 @@
+import { join } from 'node:path';
+import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
-import { celeryPython, startCeleryWorker, withOpenTelemetry } from '../support/celery.ts';
+import { REPOSITORY } from '../../tools/cluster/folders.ts';
+import { celeryPython, runPython, startCeleryWorker, withOpenTelemetry } from '../support/celery.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { startTraceCollector, type CollectedSpan, type TraceCollector } from '../support/trace-collector.ts';
 import { openWorkflowLab, type WorkflowLab } from '../support/workflow-lab.ts';
@@ -99,4 +102,31 @@ test('an instrumented Celery worker continues the trace of the run', async () =>
   const sent = (): CollectedSpan | undefined => collector.spans.find(({ name }) => name === 'send place_in_trace');
   await expect.poll(sent).toBeDefined();
   expect(result).toEqual([sent()?.traceId, sent()?.spanId]);
+});
+
+test.each([
+  { queue: 'with-objects', canvases: {} },
+  { queue: 'without-objects', canvases: { workflowAfter: '1h' } },
+])("the caller's trace goes on through a canvas of arpeggio_celery: $queue", async ({ queue, canvases }) => {
+  await lab.space.create('TaskQueue', queue, { canvases });
+  const redis = new Redis(lab.redis.url);
+  await expect.poll(() => redis.hexists('arp:traffic', queue)).toBe(1);
+  redis.disconnect();
+  const app = new URL('celery/traced.py', import.meta.url).pathname;
+  const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
+  const printed = await runPython(
+    { app, redisUrl: lab.redis.url, requirements: withOpenTelemetry, env },
+    `import arpeggio_celery, traced
+traced.begin()
+arpeggio_celery.install(app, queue='${queue}', fallback=False)
+square = app.signature('square', queue='traced')
+with traced.trace.get_tracer('shop').start_as_current_span('upload') as span:
+    result = (square.clone((3,)) | square)()
+print(format(span.context.trace_id, '032x'), arpeggio_celery.workflow_name(result))`,
+  );
+  const [traceId, name] = printed.split(' ');
+  const names = (): string[] => collector.spans.filter((span) => span.traceId === traceId).map((span) => span.name);
+  await expect
+    .poll(() => names().toSorted())
+    .toEqual(['run square', 'run square', 'send square', 'send square', `workflow ${name}`]);
 });

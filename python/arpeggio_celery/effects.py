@@ -1,0 +1,127 @@
+"""Runs a hook of the app ahead of its time, and stops it just before its first effect.
+
+A hook that only shapes the message may run early, twice, or for a step that is never reached. One that takes a lock may
+not. Nothing on a hook says which kind it is, so Python's profiler shows each call of it before that call is made.
+"""
+
+from __future__ import annotations
+
+import sys
+from types import FrameType, ModuleType
+from typing import Any, Callable, Collection
+
+from .shared_writes import writes_shared_state
+from .unsupported import UnsupportedCanvas
+
+# Only compiled functions can reach a file or a server. Those of these modules do not, and all others are taken to.
+COMPUTING = frozenset((
+    'builtins', 'sys', 'time', 'datetime', 'zoneinfo', 'math', 'operator', 'itertools', 'functools', 'collections',
+    'abc', 'weakref', 'contextvars', 'thread', 'asyncio', 'greenlet', 'gevent', 'warnings', 'typing', 'imp', 'string',
+    're', 'sre', 'json', 'orjson', 'ujson', 'pickle', 'struct', 'codecs', 'binascii', 'zlib', 'unicodedata', 'decimal',
+    'hashlib', 'md5', 'sha1', 'sha2', 'sha256', 'blake2', 'random', 'uuid', 'bisect', 'heapq', 'pydantic_core',
+))  # fmt: skip
+ONLY_ASKING = frozenset(('getpid', 'gethostname', 'urandom', 'fspath', 'getcwd', 'uname'))
+STARTING_THREADS = frozenset(('start_new_thread', 'start_joinable_thread'))
+# These are stopped at their door. Stopped halfway, they would drop a connection or spoil the caller's transaction.
+CLIENTS = (
+    'redis.', 'valkey.', 'kombu.pools.', 'kombu.connection.', 'kombu.messaging.', 'django.db.transaction.',
+    'django.db.models.query.', 'django.db.models.deletion.', 'django.db.backends.utils.', 'django.core.cache.backends.',
+    'sqlalchemy.orm.session.', 'sqlalchemy.engine.base.', 'psycopg.', 'pymysql.', 'pymongo.', 'queue.', 'concurrent.',
+)  # fmt: skip
+# A line in a log, a span and an import change nothing for a task.
+ONLOOKERS = (
+    'logging.', 'warnings.', 'importlib.', '_frozen_importlib', 'weakref.', 'structlog.', 'loguru.', 'opentelemetry.',
+    'sentry_sdk.', 'ddtrace.', 'newrelic.', 'elasticapm.', 'prometheus_client.', 'statsd.', 'datadog.',
+)  # fmt: skip
+OWN = ('celery.', 'arpeggio_celery.', 'arpeggio_launcher.')
+
+
+class Stopped(BaseException):
+    """No `except Exception` of the hook catches it."""
+
+
+class Effects:
+    """The hooks of one app. With `are_harmless`, the app vouches for them, and none is watched."""
+
+    def __init__(self, are_harmless: bool) -> None:
+        self._are_harmless = are_harmless
+        self._found: dict[str, str] = {}
+
+    def require_none_known(self, hook: str) -> None:
+        if hook in self._found:
+            raise UnsupportedCanvas(self._found[hook])
+
+    def run(self, hook: str, action: Callable[[], Any], modules: Collection[str] = ()) -> Any:
+        """Raises UnsupportedCanvas in place of an effect. In `modules`, a write to shared memory is one too."""
+        if self._are_harmless:
+            return action()
+        self.require_none_known(hook)
+        if sys.getprofile() is not None:
+            raise UnsupportedCanvas(f'{hook} cannot be watched for effects while a profiler runs')
+        watch = _Watch(sys._getframe(), modules)
+        try:
+            sys.setprofile(watch.see)
+            return action()
+        finally:
+            sys.setprofile(None)
+            # Also if the hook has caught `Stopped`, or has raised something else for it.
+            if watch.effect:
+                self._found[hook] = f'{hook} may have an effect that must wait until its step is due ({watch.effect})'
+                raise UnsupportedCanvas(self._found[hook]) from None
+
+
+class _Watch:
+    def __init__(self, start: FrameType, modules: Collection[str]) -> None:
+        self._start = start
+        self._modules = modules
+        self.effect: str | None = None
+
+    def see(self, frame: FrameType, event: str, function: Any) -> None:
+        effect = self._of_python(frame) if event == 'call' else _of_compiled(function) if event == 'c_call' else None
+        if effect and self._is_of_hook(frame):
+            self.effect = effect
+            raise Stopped
+
+    def _of_python(self, frame: FrameType) -> str | None:
+        module = _module_of(frame)
+        if f'{module}.'.startswith(CLIENTS):
+            return f'it uses {module}'
+        if module in self._modules and writes_shared_state(frame.f_code):
+            return f'{frame.f_code.co_name} of {module} changes an object that outlives the call'
+        return None
+
+    def _is_of_hook(self, innermost: FrameType) -> bool:
+        """The thread also runs finalizers, and other greenlets. A tracer may stand around a hook as well as in it."""
+        frame: FrameType | None = innermost
+        is_inside = True
+        while frame is not None and frame is not self._start:
+            name = frame.f_code.co_name
+            if name == '__del__' or (is_inside and f'{_module_of(frame)}.'.startswith(ONLOOKERS)):
+                return False
+            is_inside = is_inside and name not in ('apply_async', 'send_task')
+            frame = frame.f_back
+        return frame is not None
+
+
+def is_of_app(function: Any) -> bool:
+    """Whether it is neither Celery's nor ours. `functools.wraps` copies `__module__`, so that says nothing."""
+    return not f'{home_of(function)}.'.startswith(OWN)
+
+
+def home_of(function: Any) -> str:
+    return str(getattr(function, '__globals__', {}).get('__name__', type(function).__module__))
+
+
+def _module_of(frame: FrameType) -> str:
+    return str(frame.f_globals.get('__name__'))
+
+
+def _of_compiled(function: Any) -> str | None:
+    name, owner = function.__name__, function.__self__
+    if owner is None or issubclass(type(owner), ModuleType):
+        module = function.__module__ or 'builtins'
+    else:
+        kinds = (owner if issubclass(type(owner), type) else type(owner)).__mro__
+        module = next((kind.__module__ for kind in reversed(kinds) if name in vars(kind)), 'builtins')
+    is_harmless = module.split('.')[0].lstrip('_') in COMPUTING or name in ONLY_ASKING
+    return None if is_harmless and name not in STARTING_THREADS else f'it calls {module}.{name}'

@@ -1,0 +1,37 @@
+"""Keeps the rest of a native canvas with Celery, whoever sends it: a worker, or a result store of any make.
+
+The rest travels in the messages as signatures. Each gets the option `arpeggio=False` as its message leaves.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from .canvas_queue import RUN_TASK
+from .steps import OWN_OPTION, Options
+
+FOLLOWERS = ('chain', 'chord', 'link', 'link_error')
+# A store that cannot count a header leaves that to this task, which gets the group's id and the body.
+CHORD_UNLOCK = 'celery.chord_unlock'
+
+
+def with_marks(name: str, args: Any, options: Options) -> tuple[Any, Options]:
+    """The arguments and options for `send_task`. The caller's signatures stay unchanged."""
+    if name == RUN_TASK:
+        return args, options
+    options = {key: _marked(value) if key in FOLLOWERS else value for key, value in options.items()}
+    options.pop(OWN_OPTION, None)
+    return _marked(args) if name == CHORD_UNLOCK else args, options
+
+
+def _marked(found: Any) -> Any:
+    if isinstance(found, (list, tuple)):
+        return [_marked(each) for each in found]
+    if not isinstance(found, dict) or 'task' not in found:
+        return found
+    # `clone` and `copy` would build a composite anew, which changes some.
+    twin = dict.__new__(type(found))
+    dict.update(twin, found, options={**(found.get('options') or {}), OWN_OPTION: False})
+    if hasattr(found, '__dict__'):
+        vars(twin).update(vars(found))
+    return twin
