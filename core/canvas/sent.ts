@@ -10,7 +10,10 @@ export interface SentMessage {
   readonly parentId?: string;
   /** A priority of RabbitMQ above 9. The task's own `priority` is 9 then. */
   readonly priority?: number;
-  /** By their names on the wire: the client's own headers, `stamps`, `stamped_headers`, `group`, `group_index`, `shadow`. */
+  /**
+   * By their names on the wire: the client's own headers, `stamps`, `stamped_headers`, `group`, `group_index`, `shadow`,
+   * `argsrepr`, `kwargsrepr`.
+   */
   readonly headers?: Readonly<Record<string, JsonText>>;
   /** Only on the first tasks of an errback that is called because a chord's body cannot run. */
   readonly inPlaceOf?: BodyCall;

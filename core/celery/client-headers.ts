@@ -1,3 +1,4 @@
+import { defined } from '../base/defined.ts';
 import { entries, objectOf } from '../base/json-span.ts';
 import { stringifyJson, type JsonText } from '../base/json-text.ts';
 import type { TaskMessageDraft } from './task-message.ts';
@@ -15,9 +16,19 @@ export function isClientHeader(name: string): boolean {
   return !reserved.has(name) && !name.startsWith('arpeggio_');
 }
 
+/** The texts that stand for the arguments of one task in logs and events. Clients give them to hide secrets. */
+export const reprHeaders = ['argsrepr', 'kwargsrepr'] as const;
+
+export type ReprHeader = (typeof reprHeaders)[number];
+
+/** Whether a single signature may have a header of this name. */
+export function isTaskHeader(name: string): boolean {
+  return isClientHeader(name) || reprHeaders.some((each) => each === name);
+}
+
 /** The headers of a canvas with those of one task, which count first. Stamps of both are kept. */
 export function joinedHeaders(ofCanvas: Headers = {}, ofTask: Headers = {}): ReadonlyMap<string, JsonText> {
-  const headers = new Map(Object.entries({ ...ofCanvas, ...ofTask }).filter(([name]) => isClientHeader(name)));
+  const headers = new Map(Object.entries({ ...ofCanvas, ...ofTask }).filter(([name]) => isTaskHeader(name)));
   if (ofCanvas['stamps'] === undefined || ofTask['stamps'] === undefined) return headers;
   const stamps = new Map([ofCanvas['stamps'], ofTask['stamps']].flatMap((text) => [...(entries(text) ?? [])]));
   return headers.set('stamps', objectOf(stamps)).set('stamped_headers', stringifyJson([...stamps.keys()]));
@@ -25,7 +36,7 @@ export function joinedHeaders(ofCanvas: Headers = {}, ofTask: Headers = {}): Rea
 
 export type HeaderFields = Pick<
   TaskMessageDraft,
-  'shadow' | 'group' | 'groupIndex' | 'stampedHeaders' | 'stamps' | 'headers'
+  'shadow' | 'group' | 'groupIndex' | 'stampedHeaders' | 'stamps' | 'headers' | ReprHeader
 >;
 
 /** A client's headers as fields of a message. `ours` count before them, and stand first for readers that search the text. */
@@ -37,7 +48,10 @@ export function headerFields(given: ReadonlyMap<string, JsonText>, ours: Readonl
     headers.delete(name);
     return text !== undefined && form.test(text) ? text : (otherwise as JsonText);
   };
+  const [argsrepr, kwargsrepr] = reprHeaders.map((name) => headers.get(name));
+  for (const name of reprHeaders) headers.delete(name);
   return {
+    ...defined({ argsrepr, kwargsrepr }),
     shadow: JSON.parse(take('shadow', /^"/, 'null')) as string | null,
     group: JSON.parse(take('group', /^"/, 'null')) as string | null,
     groupIndex: JSON.parse(take('group_index', /^\d{1,15}$/, 'null')) as number | null,

@@ -12,7 +12,8 @@ const noTimeLimit: TimeLimit = [null, null];
  * - Arguments are inserted as text, so numbers stay as written.
  * - `ignore_result` is always present. Without it, a worker's own default decides whether there is a result.
  * - `lang` is `py` as in every Celery message, because a worker may route by it.
- * - `argsrepr` and `kwargsrepr`, which workers put into logs and events, do not show the arguments.
+ * - `argsrepr` and `kwargsrepr`, which workers put into logs and events, do not show the arguments, unless the
+ *   draft has its own.
  */
 export function encodeTaskMessage(draft: TaskMessageDraft): string {
   const body = `[${draft.argsText},${draft.kwargsText},${draft.embed === undefined ? emptyEmbedText : encodeEmbed(draft.embed)}]`;
@@ -31,8 +32,8 @@ function encodeHeaders(draft: TaskMessageDraft, id: string): string {
     `"eta":${nullable(draft.eta)},"expires":${nullable(draft.expires)},"group":${nullable(draft.group)},` +
     `"group_index":${draft.groupIndex ?? 'null'},"retries":${draft.retries ?? 0},` +
     `"timelimit":[${hard ?? 'null'},${soft ?? 'null'}],"root_id":${quote(draft.rootId ?? draft.id)},` +
-    `"parent_id":${nullable(draft.parentId)},"argsrepr":"${hidden(draft.argsText)}",` +
-    `"kwargsrepr":"${hidden(draft.kwargsText)}",${encodeLateHeaders(draft)}`
+    `"parent_id":${nullable(draft.parentId)},"argsrepr":${reprOf(draft.argsText, draft.argsrepr)},` +
+    `"kwargsrepr":${reprOf(draft.kwargsText, draft.kwargsrepr)},${encodeLateHeaders(draft)}`
   );
 }
 
@@ -54,9 +55,10 @@ function encodeProperties(draft: TaskMessageDraft, id: string): string {
   );
 }
 
-function hidden(text: JsonText): string {
+function reprOf(text: JsonText, given: JsonText | undefined): string {
+  if (given !== undefined) return given;
   const inside = text.length === 2 ? '' : '...';
-  return text.startsWith('[') ? `(${inside})` : `{${inside}}`;
+  return text.startsWith('[') ? `"(${inside})"` : `"{${inside}}"`;
 }
 
 function nullable(value: string | null | undefined): string {

@@ -48,6 +48,9 @@ export type TaskMessageDraft = Pick<TaskMessage, 'id' | 'task' | 'argsText' | 'k
     readonly deliveryTag: string;
     /** The name of the sender, for information only. Default: `arpeggio`. */
     readonly origin?: string;
+    /** What workers show in place of the arguments. Default: only whether there are any. */
+    readonly argsrepr?: JsonText;
+    readonly kwargsrepr?: JsonText;
     /** Milliseconds until `expires`. RabbitMQ enforces it, Redis ignores it. */
     readonly expirationMs?: number;
   };

@@ -21,7 +21,7 @@ export interface OptionReading extends MessageReading {
 
 /** Options about the message itself, which the operator writes, and about the canvas that a task is part of. */
 const withoutMeaning: ReadonlySet<string> = new Set(
-  `reply_to chord chain chord_size correlation_id origin delivery_mode argsrepr kwargsrepr
+  `reply_to chord chain chord_size correlation_id origin delivery_mode
    retry retry_policy serializer compression add_to_parent ignore_result immutable retries replaced_task_nesting
    route_name link link_error exchange_type`.split(/\s+/),
 );

@@ -5,6 +5,7 @@ import type { Canvas, Element, TaskElement } from '#core/canvas/element.ts';
 import { elementsIn, tasksIn, withTasks } from '#core/canvas/inner-elements.ts';
 import { decodeSentCanvas } from '#core/canvas/sent-text.ts';
 import { runFields, type WorkflowSpec } from '#core/resources/workflow.ts';
+import { withoutHidden } from './hidden-arguments.ts';
 import { shownElement, type ShowValue } from './shown-spec.ts';
 import { isSameInSpec, valuesThatFit } from './shown-value.ts';
 
@@ -12,8 +13,8 @@ import { isSameInSpec, valuesThatFit } from './shown-value.ts';
 export function canvasShownBy(spec: WorkflowSpec, text: string): Result<Canvas, string> {
   const decoded = decodeSentCanvas(text);
   if (!decoded.ok) return decoded;
-  const { root } = decoded.value;
-  if (!hasAllMembers(root)) return fail('is damaged');
+  if (!hasAllMembers(decoded.value.root)) return fail('is damaged');
+  const root = withoutHidden(decoded.value.root);
   const steps = Object.entries(spec).filter(([key]) => key === 'finally' || !Object.hasOwn(runFields, key));
   const isShownBy = (show: ShowValue): boolean => isSameInSpec(shownElement(root, show), Object.fromEntries(steps));
   const { show, isFull } = valuesThatFit();

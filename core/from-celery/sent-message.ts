@@ -5,7 +5,7 @@ import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';
 import type { SentMessage } from '#core/canvas/sent.ts';
-import { isClientHeader } from '#core/celery/client-headers.ts';
+import { isTaskHeader } from '#core/celery/client-headers.ts';
 import type { Notes } from './notes.ts';
 import { Untranslatable } from './untranslatable.ts';
 import { isGiven, named, noParts, partsOf, type Parts } from './wire-signature.ts';
@@ -15,6 +15,8 @@ const asHeaders = [
   ['shadow', 'shadow'],
   ['group_id', 'group'],
   ['group_index', 'group_index'],
+  ['argsrepr', 'argsrepr'],
+  ['kwargsrepr', 'kwargsrepr'],
 ] as const;
 
 /** The options that `sentMessageIn` reads, beside the stamps. */
@@ -55,7 +57,7 @@ export function sentMessageIn(options: Parts, place: string, { notes, checkHeade
   const stamps = stampsIn(options);
   if (stamps.size > 0) headers.set('stamped_headers', stringifyJson([...stamps.keys()])).set('stamps', textOf(stamps));
   for (const [name, value] of partsOf(options.get('headers'), `${place}.options.headers`)) {
-    if (isClientHeader(name)) headers.set(name, value.text);
+    if (isTaskHeader(name)) headers.set(name, value.text);
     else notes.add(`header ${name}`, `${place} has the header ${named(name)}, which only Arpeggio sets; rename it`);
   }
   checkHeaders(headers, place);

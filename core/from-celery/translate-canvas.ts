@@ -10,6 +10,7 @@ import { summariseProblems } from '#core/resources/spec-problem.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { CopyLimit } from './copy-limit.ts';
 import { folded } from './fold-members.ts';
+import { withoutHidden } from './hidden-arguments.ts';
 import { Notes } from './notes.ts';
 import { placeErrbacks } from './place-errbacks.ts';
 import { shownElement, type ShowValue } from './shown-spec.ts';
@@ -93,16 +94,18 @@ function readRoot(canvas: JsonPart, surroundings: Surroundings, notes: Notes): E
 
 type Shown = Result<Pick<Translation, 'root' | 'spec'>, string>;
 
-function shownWith(root: Element, run: Fields, show: ShowValue): Shown {
-  const parsed = parseWorkflowSpec({ ...shownElement(root, show), ...run });
+function shownWith(root: Element, run: Fields, show: ShowValue, visible = withoutHidden(root)): Shown {
+  const parsed = parseWorkflowSpec({ ...shownElement(visible, show), ...run });
   return parsed.ok ? ok({ root, spec: parsed.value }) : fail(summariseProblems(parsed.error));
 }
 
 function shownAsYaml(written: Element, run: Fields, notes: Notes): Shown {
   noteWhatYamlLoses(written, notes);
-  const shown = shownWith(folded(written, 'Sayable'), run, (text, task) =>
-    shownValue(text, (kind, clause) => notes.add(kind, `the arguments of ${task} hold ${clause}`)),
-  );
+  const root = folded(written, 'Sayable');
+  const show: ShowValue = (text, task) =>
+    shownValue(text, (kind, clause) => notes.add(kind, `the arguments of ${task} hold ${clause}`));
+  // YAML runs what it shows, so it can hide nothing.
+  const shown = shownWith(root, run, show, root);
   if (shown.ok && stringifyJson(shown.value.spec).length > limits.specBytes)
     notes.add(
       'size',
@@ -111,7 +114,7 @@ function shownAsYaml(written: Element, run: Fields, notes: Notes): Shown {
   return shown;
 }
 
-/** The spec has all arguments if there is room for them, and otherwise none. */
+/** The spec has all arguments that are not hidden if there is room for them, and otherwise none. */
 function shownAsObject(written: Element, run: Fields): Shown {
   const { show, isFull } = valuesThatFit();
   const whole = shownWith(folded(written, 'Sayable'), run, show);

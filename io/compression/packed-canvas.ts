@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { inflateRawSync } from 'node:zlib';
 import { isParseable } from '#core/base/count-values.ts';
 import { limits } from '#core/base/limits.ts';
@@ -11,6 +11,8 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { deflate } from './deflate.ts';
 
 const apartPrefix = 'sha256:';
+/** Stands after a reference before its outline, and after a packed canvas before its salt. Base64 has none. */
+const separator = ' ';
 
 /** A sent canvas as `spec.celeryCanvas` holds it, and its size unpacked. Undefined if it is too long to be read again. */
 export function packCanvas(canvas: Canvas): { readonly packed: string; readonly bytes: number } | undefined {
@@ -20,9 +22,28 @@ export function packCanvas(canvas: Canvas): { readonly packed: string; readonly 
   return { packed: deflate(text).toString('base64'), bytes };
 }
 
-/** What `spec.celeryCanvas` holds in place of a packed canvas that is kept apart from its Workflow. */
-export function referenceTo(packed: string): string {
-  return apartPrefix + createHash('sha256').update(packed).digest('hex');
+/**
+ * What `spec.celeryCanvas` holds in place of a packed canvas that is kept apart from its Workflow. `outline` is the same
+ * canvas, packed without its hidden arguments.
+ */
+export function referenceTo(packed: string, outline?: string): string {
+  const reference = apartPrefix + createHash('sha256').update(packed).digest('hex');
+  return outline === undefined ? reference : reference + separator + outline;
+}
+
+/** A packed canvas whose reference does not let a viewer check guesses of a hidden password. */
+export function salted(packed: string): string {
+  return packed + separator + randomUUID();
+}
+
+/**
+ * The spec with its outline as its canvas, if it has one. That has all steps and ids, and needs no Redis. It is for
+ * looking at a run, and must never run.
+ */
+export function outlinedSpec(spec: unknown): unknown {
+  const { celeryCanvas = '' } = (spec ?? {}) as WorkflowSpec;
+  const [, outline] = isReference(celeryCanvas) ? celeryCanvas.split(separator) : [];
+  return outline === undefined ? spec : { ...(spec as WorkflowSpec), celeryCanvas: outline };
 }
 
 export function isReference(celeryCanvas: unknown): boolean {
@@ -34,9 +55,9 @@ export function canvasOfSpec(spec: WorkflowSpec, apart?: string): Result<Canvas,
   const { celeryCanvas } = spec;
   if (celeryCanvas === undefined) return ok(normalise(spec));
   const packed = isReference(celeryCanvas) ? apart : celeryCanvas;
-  if (packed === undefined || (packed === apart && referenceTo(packed) !== celeryCanvas))
+  if (packed === undefined || (packed === apart && !celeryCanvas.startsWith(referenceTo(packed))))
     return fail(
-      'names a canvas that was too large for a Workflow and is not in Redis for this one; send the canvas again',
+      'names a canvas that was too large for a Workflow or hides arguments, and is not in Redis for this one; send the canvas again',
     );
   const found = canvasShownBy(spec, unpacked(packed));
   if (found.ok) return found;
@@ -44,7 +65,8 @@ export function canvasOfSpec(spec: WorkflowSpec, apart?: string): Result<Canvas,
 }
 
 /** Empty for a damaged text. */
-function unpacked(packed: string): string {
+function unpacked(text: string): string {
+  const [packed = ''] = text.split(separator, 1);
   try {
     return inflateRawSync(Buffer.from(packed, 'base64'), { maxOutputLength: limits.storedCanvasBytes }).toString();
   } catch {

@@ -18,8 +18,10 @@ export interface NewRun {
   /** The Workflow that the run would have. */
   readonly wanted: KubeObject;
   readonly notes: readonly string[];
-  /** The canvas, if it is too large for the Workflow. */
+  /** The canvas, if it hides arguments or is too large for the Workflow. */
   readonly apart?: string | undefined;
+  /** Whether it gets its Workflow at once. Default: if it has `apart`. */
+  readonly isWanted?: boolean;
   /** The length of its message. Default 0. */
   readonly bytes?: number;
 }
@@ -90,7 +92,8 @@ export class ObjectlessRuns {
   }
 
   /** Stores the run of a canvas, unless one with its name was stored before. Rejects when the store fails. */
-  async add({ spec }: TaskQueue, { wanted, notes, apart, bytes = 0 }: NewRun): Promise<void> {
+  async add({ spec }: TaskQueue, added: NewRun): Promise<void> {
+    const { wanted, notes, apart, bytes = 0, isWanted = apart !== undefined } = added;
     const { namespace = '', name } = wanted.metadata;
     const { connection, canvases: { workflowAfter = '0s' } = {} } = spec;
     const place = this.#connect({ namespace, name: connection });
@@ -106,7 +109,7 @@ export class ObjectlessRuns {
         creationTimestamp,
       },
       objectless: {
-        ...{ connection, notes, bytes, isWanted: apart !== undefined },
+        ...{ connection, notes, bytes, isWanted },
         ...defined({ workflowAfterMs: parseDurationMs(workflowAfter) }),
       },
     };
@@ -130,7 +133,7 @@ export class ObjectlessRuns {
     if (isObjectless(workflow)) await this.#places.get(keyOf(workflow))?.settle(workflow.metadata.name);
   }
 
-  /** The canvas of a Workflow that has no room for it. Undefined if there is none. Rejects while its store is away. */
+  /** The canvas that is kept apart from a Workflow. Undefined if there is none. Rejects while its store is away. */
   async apartOf(workflow: Workflow): Promise<string | undefined> {
     const { namespace } = workflow.metadata;
     const name = isObjectless(workflow) ? workflow.objectless.connection : objectlessOriginOf(workflow)?.connection;

@@ -92,6 +92,15 @@ describe.each([
     expect(await store.counts()).toEqual({ Live: 2, Succeeded: 0, Failed: 0 });
   });
 
+  test('a canvas that is kept apart counts among the bytes until its run goes', async () => {
+    const store = open();
+    const withCanvas = (name: string): ObjectlessWrite => ({ is: 'Add', run: runOf(name), apart: 'x'.repeat(5_000) });
+    await write(store, 1, withCanvas('a'), { is: 'End', run: runOf('a', 'Succeeded'), expiresAtMs: 1e6 });
+    await write(store, 2, withCanvas('b'), { is: 'Remove', name: 'b' }, ...ended('c', 'Succeeded'));
+    await store.trim({ ...roomy, bytes: 4_000 });
+    expect(await namesOn(store, 'Succeeded')).toEqual(['c']);
+  });
+
   test('requests wait in their order until they are answered', async () => {
     const store = open();
     await write(store, 1, add('a'));

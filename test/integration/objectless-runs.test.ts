@@ -164,6 +164,23 @@ test('a canvas that is too large for an object gets an abridged one at once, and
   await expect.poll(() => site.store.apartUids()).toEqual([]);
 });
 
+test('hidden arguments reach the retry under the next leader, and nothing that a viewer reads', async () => {
+  const hiding = { argsrepr: '(***)' };
+  const id = await site.send(chain(call('gate', 'open'), { ...call('fickle', 'sesame', hiding), immutable: true }));
+  const quiet = await site.send(call('gate', 'open', hiding));
+  await Promise.all([site.untilEnd(id, 'FAILURE'), site.untilEnd(quiet, 'SUCCESS'), untilObject(id)]);
+  await lab.untilEvents(nameOf(id), ['Warning Failed']);
+  await operator.stop();
+  operator = await operate();
+  lab.open('sesame');
+  await lab.patch(nameOf(id), { retryFailed: 1 });
+  await site.untilEnd(id, 'SUCCESS');
+  expect(lab.calls('sesame')).toHaveLength(2);
+  const specs = [...(await site.objects()).map(({ spec }) => spec), (await site.store.read(nameOf(quiet)))?.spec];
+  expect(specs.at(-1)).toMatchObject({ args: ['(not shown)'] });
+  expect(JSON.stringify(specs)).not.toContain('sesame');
+});
+
 test('the next leader goes on with a run, and takes none for a forgotten one', async () => {
   const id = await site.send(chain(call('gate', 'across'), call('gate', 'open')));
   const queued = await site.send(call('gate', 'open', { queue: 'nobody' }));
@@ -220,6 +237,20 @@ test('a run that its leader knows outlives a loss of all data, and waits for its
   await lab.space.create('TaskQueue', 'late', {});
   const worker = await lab.startWorker({ queues: 'late', podUid: 'late' });
   await site.untilEnd(id, 'SUCCESS').finally(() => worker.stop('SIGKILL'));
+});
+
+test('after a loss of data hidden arguments serve their run, but no retry, which ends as Invalid', async () => {
+  const hidden = { ...call('fickle', 'lost-secret', { argsrepr: '(***)' }), immutable: true };
+  const id = await site.send(chain(call('gate', 'wiped'), hidden), 'objects');
+  await Promise.all([lab.untilCalled('wiped'), untilObject(id)]);
+  await site.client.flushdb();
+  lab.open('wiped');
+  await lab.untilState(nameOf(id), 'Failed');
+  expect(lab.calls('lost-secret')).toHaveLength(1);
+  await operator.stop();
+  operator = await operate();
+  await lab.patch(nameOf(id), { retryFailed: 1 });
+  expect(JSON.stringify(await lab.untilState(nameOf(id), 'Invalid'))).toContain('send the canvas again');
 });
 
 test('many failures get a bounded number of Workflows, and the others can be found and retried', async () => {

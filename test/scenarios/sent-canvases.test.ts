@@ -1,49 +1,26 @@
 import { describe, expect, test } from 'vitest';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { sentMessageOf, type Plan } from '#core/canvas/plan.ts';
-import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
+import { sentMessageOf } from '#core/canvas/plan.ts';
 import type { TaskMessage, TaskMessageDraft } from '#core/celery/task-message.ts';
 import { resolveTemplate } from '#core/resources/templates/resolve-template.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { CanvasReader } from '#operator/controllers/canvas/canvas-reader.ts';
 import { idsOfMessage, readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
-import { plannedWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import type { Route } from '#operator/runs/ports/route.ts';
 import type { RunEngine } from '#operator/runs/run-engine.ts';
 import { settle } from '../support/hand-clock.ts';
 import { canvasFacts, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
 import { RunWorld } from './run-world.ts';
+import { decoded, planOfSent as planOf, rawMessagesOf } from './sent-run.ts';
 
 const times = <T>(count: number, make: (at: number) => T): T[] => Array.from({ length: count }, (_, at) => make(at));
 const sent = (canvas: object | string, more?: Partial<TaskMessageDraft>): Workflow =>
   workflowOf(readCanvas(runMessage(canvas, more), canvasFacts));
 
-function planOf(workflow: Workflow, apart?: string): Plan {
-  const planned = plannedWorkflow(workflow, apart);
-  if (!planned.ok) throw new Error(planned.error);
-  return planned.value.plan;
-}
-
 /** The messages of a whole run, in which every task returns 7. */
 async function messagesOf(workflow: Workflow, route: Partial<Route> = {}): Promise<readonly TaskMessage[]> {
-  const world = new RunWorld();
-  const { settings } = world;
-  const order = { uid: settings.run.uid, plan: planOf(workflow), digest: '', settings, onChange: () => undefined };
-  const driver = await (
-    await world.engine()
-  ).begin({ ...order, router: (task) => ({ ...world.router(task, undefined), ...route }) });
-  driver?.release();
-  await settle();
-  const messages: TaskMessage[] = [];
-  for (let raw = world.waiting.shift(); raw !== undefined; raw = world.waiting.shift()) {
-    const message = decodeTaskMessage(raw);
-    if (!message.ok) throw new Error(message.error.message);
-    messages.push(message.value);
-    await world.succeed({ ...message.value, args: [], raw }, 7);
-  }
-  expect(driver?.run.view.evaluation.states[0]).toBe('Succeeded');
-  return messages;
+  return (await rawMessagesOf(planOf(workflow), route)).map(decoded);
 }
 
 test('arguments arrive as they were sent', async () => {

@@ -2,7 +2,7 @@ import { planOf } from '#core/canvas/compile.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { forEachGivenId } from '#core/workflow/publish/given-id.ts';
-import { canvasOfSpec } from '#io/compression/packed-canvas.ts';
+import { canvasOfSpec, outlinedSpec } from '#io/compression/packed-canvas.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
 
 /**
@@ -11,7 +11,7 @@ import { fieldsOf } from '../../manifest/manifest.ts';
  */
 export function givenStepsOf({ spec, metadata }: Workflow): Map<string, number> {
   const steps = new Map<string, number>();
-  const parsed = fieldsOf(spec)['celeryCanvas'] === undefined ? undefined : parseWorkflowSpec(spec);
+  const parsed = fieldsOf(spec)['celeryCanvas'] === undefined ? undefined : parseWorkflowSpec(outlinedSpec(spec));
   const canvas = parsed?.ok === true ? canvasOfSpec(parsed.value) : undefined;
   // A copy of the Workflow runs without the given ids.
   if (canvas?.ok !== true || canvas.value.sent?.id !== metadata.annotations?.['arpeggio.dev/celery-task-id'])

@@ -100,7 +100,9 @@ function requestText(errback: Errback): JsonText {
 }
 
 /** Headers that Celery itself knows. It leaves them out of `request.headers`. */
-const celerysHeaders: ReadonlySet<string> = new Set('stamps stamped_headers group group_index shadow'.split(' '));
+const celerysHeaders: ReadonlySet<string> = new Set(
+  'stamps stamped_headers group group_index shadow argsrepr kwargsrepr'.split(' '),
+);
 
 /** Fields of the request that a client's header of the same name must not replace. */
 const ownFields: ReadonlySet<string> = new Set(

@@ -93,11 +93,14 @@ export class MemoryObjectlessStore implements ObjectlessStore {
   }
 
   trim({ nowMs, succeeded, failed, bytes }: ShelfBounds): Promise<number> {
-    const { entries } = this.data;
+    const { entries, apart } = this.data;
     const before = entries.size;
     const drop = ({ name }: Entry): boolean => before - entries.size < droppedAtOnce && entries.delete(name);
     const size = (): number =>
-      [...entries.values()].reduce((sum, { head, spec }) => sum + head.length + spec.length, 0);
+      [...entries.values()].reduce(
+        (sum, { uid, head, spec }) => sum + head.length + spec.length + (apart.get(uid)?.length ?? 0),
+        0,
+      );
     for (const entry of entries.values()) if (entry.expiresAtMs <= nowMs) drop(entry);
     for (const entry of this.#on('Succeeded').toReversed().slice(succeeded).toReversed()) drop(entry);
     for (const entry of this.#on('Failed').toReversed().slice(failed).toReversed()) drop(entry);

@@ -25,6 +25,7 @@ local function unshelve(name)
   for _, order in ipairs({live, succeeded, failed, expiry}) do redis.call('ZREM', order, name) end
 end
 local function drop(name)
+  grown = grown - redis.call('HSTRLEN', apart, redis.call('HGET', uids, name) or '')
   grown = grown - redis.call('HSTRLEN', heads, name) - redis.call('HSTRLEN', specs, name)
   for _, hash in ipairs({heads, specs, uids}) do redis.call('HDEL', hash, name) end
   unshelve(name)
@@ -50,8 +51,10 @@ for at = 6, #ARGV, 6 do
     if kind == 'Restore' then unshelve(name) end
     put(heads, name, ARGV[at + 2])
     put(specs, name, ARGV[at + 3])
-    redis.call('HSET', uids, name, ARGV[at + 4])
     if ARGV[at + 5] ~= '' then redis.call('HSET', apart, ARGV[at + 4], ARGV[at + 5]) end
+    if redis.call('HSET', uids, name, ARGV[at + 4]) == 1 then
+      grown = grown + redis.call('HSTRLEN', apart, ARGV[at + 4])
+    end
     redis.call('ZADD', live, now, name)
     redis.call('ZADD', taken, now, name)
   elseif kind == 'Change' then

@@ -10,7 +10,7 @@ import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { plannedWorkflow } from '../workflow/workflow-plan.ts';
+import { outlined, plannedWorkflow } from '../workflow/workflow-plan.ts';
 import { emptyStatus } from '../workflow/workflow-report.ts';
 import { isLive, settingsOf } from '../workflow/workflow-settings.ts';
 import type { CanvasPorts, CanvasPortsRegistry } from './canvas-ports.ts';
@@ -131,7 +131,7 @@ export class CanvasResultController implements Controller {
 
   /** How many tasks a Workflow has whose run has not begun. */
   #totalOf(workflow: Workflow): number {
-    const planned = plannedWorkflow(workflow);
+    const planned = plannedWorkflow(outlined(workflow));
     return planned.ok ? (emptyStatus(workflow, planned.value.plan, this.#deps).total ?? 0) : 0;
   }
 

@@ -17,6 +17,7 @@ import {
 } from '../../runs/given-ids/store-ends.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { plannedWithApart } from '../workflow/planned-with-apart.ts';
+import { outlined } from '../workflow/workflow-plan.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { idsOfMessage, type CanvasEnd } from './read-canvas.ts';
 
@@ -37,7 +38,7 @@ export async function endIdsOfMessage(
 
 /** Gives the end of a Workflow, as it is stored for its client, to the ids of its tasks that have none yet. */
 export async function endIdsOfWorkflow(workflow: Workflow, endText: string, around: Surroundings): Promise<void> {
-  const [planned, stored] = [await plannedWithApart(workflow, around.deps), decodeResultMeta(endText)];
+  const [planned, stored] = [await plannedWithApart(outlined(workflow), around.deps), decodeResultMeta(endText)];
   if (!planned.ok || !stored.ok) return;
   const { plan } = planned.value;
   const status = stored.value.status === 'REVOKED' ? 'REVOKED' : 'FAILURE';

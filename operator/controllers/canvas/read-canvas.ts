@@ -7,13 +7,14 @@ import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { celeryException, type CeleryException } from '#core/celery/exception.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
+import { hidesArguments, withoutHidden } from '#core/from-celery/hidden-arguments.ts';
 import { idsInCanvas, type IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
 import { canvasError, judgeMessage, type CanvasVerdict } from '#core/from-celery/judge-message.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
 import { decompressedText } from '#io/compression/decompress.ts';
-import { packCanvas, referenceTo } from '#io/compression/packed-canvas.ts';
+import { packCanvas, referenceTo, salted } from '#io/compression/packed-canvas.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { buildWorkflow } from './canvas-workflow.ts';
 import { CeleryQueues } from './celery-queues.ts';
@@ -32,8 +33,10 @@ export interface WantedWorkflow {
   readonly is: 'Workflow';
   readonly id: string;
   readonly wanted: KubeObject;
-  /** The packed canvas, if the Workflow has no room for it. `plannedWorkflow` needs it then. */
+  /** The packed canvas, if it hides arguments or the Workflow has no room for it. `plannedWorkflow` needs it then. */
   readonly apart?: string;
+  /** Whether the Workflow has no room for it. */
+  readonly isTooLarge?: boolean;
   /** Present if the message names a template. `wanted` lacks its steps then. */
   readonly call?: TemplateCall;
   readonly notes: readonly string[];
@@ -137,8 +140,11 @@ function carrying({ canvas, translation: { spec } }: Extract<CanvasVerdict, { ve
   const stored = packCanvas(canvas);
   if (stored === undefined) return tooLong;
   const { packed, bytes } = stored;
-  if (packed.length <= room) return { spec: { ...spec, celeryCanvas: packed }, bytes };
-  return { spec: { ...spec, celeryCanvas: referenceTo(packed) }, bytes, apart: packed };
+  const [isTooLarge, hides] = [packed.length > room, hidesArguments(canvas.root)];
+  if (!isTooLarge && !hides) return { spec: { ...spec, celeryCanvas: packed }, bytes };
+  const apart = hides ? salted(packed) : packed;
+  const outline = isTooLarge ? undefined : packCanvas({ ...canvas, root: withoutHidden(canvas.root) })?.packed;
+  return { spec: { ...spec, celeryCanvas: referenceTo(apart, outline) }, bytes, apart, isTooLarge };
 }
 
 /** Judges a message that is too long to be read. `id` is empty if the message does not say it. */

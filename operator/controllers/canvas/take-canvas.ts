@@ -95,16 +95,16 @@ async function store(
   { queue, deps, noted, bytes }: Place & Pick<Intake, 'noted'> & { readonly bytes: number },
 ): Promise<CanvasEnd | undefined> {
   const { objectless, reflectors } = deps;
-  const { wanted, notes, apart } = reading;
+  const { wanted, notes, apart, isTooLarge = false } = reading;
   const key = keyOf(wanted);
   if (objectless.has(key)) return undefined;
-  const staysInRedis = queue.spec.canvases?.workflowAfter !== undefined || apart !== undefined;
-  if (!staysInRedis) return create(reading, { queue, deps });
+  const isWanted = queue.spec.canvases?.workflowAfter === undefined || isTooLarge;
+  if (isWanted && apart === undefined) return create(reading, { queue, deps });
   const { workflows } = reflectors;
   if (workflows.get(key) !== undefined || workflows.expected.list().some((each) => keyOf(each) === key))
     return takenName(reading.id, { queue, deps });
-  await objectless.add(queue, { wanted, notes, apart, bytes });
-  if (apart === undefined) warnOnce(notes, { queue, deps, noted });
+  await objectless.add(queue, { wanted, notes, apart, bytes, isWanted });
+  if (!isWanted) warnOnce(notes, { queue, deps, noted });
   return undefined;
 }
 

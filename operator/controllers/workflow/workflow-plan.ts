@@ -11,7 +11,7 @@ import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { outlineOf, type RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { frozenText } from '#core/workflow/publish/digest.ts';
 import { lateEta } from '#core/workflow/decide/late-eta.ts';
-import { canvasOfSpec, isReference } from '#io/compression/packed-canvas.ts';
+import { canvasOfSpec, isReference, outlinedSpec } from '#io/compression/packed-canvas.ts';
 import { sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import { callerOf } from '../canvas/template-caller.ts';
 
@@ -24,9 +24,14 @@ export interface PlannedWorkflow {
   readonly outline: RunOutline | undefined;
 }
 
-/** Whether the canvas of this Workflow is too large for it, and is kept in Redis. */
+/** Whether the canvas of this Workflow is kept in Redis, because it hides arguments or is too large. */
 export function isKeptApart({ spec }: Workflow): boolean {
   return isReference((spec as WorkflowSpec | undefined)?.celeryCanvas);
+}
+
+/** For code that needs steps and ids, and no arguments. It gets them also when Redis no longer has a canvas that hides some. */
+export function outlined(workflow: Workflow): Workflow {
+  return { ...workflow, spec: outlinedSpec(workflow.spec) };
 }
 
 /**

@@ -14,7 +14,7 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { readRevision, readSlots, type ReadSlots, type RunPlace } from '#io/runs/redis/read-slots.ts';
-import { isKeptApart, plannedWorkflow } from '../../controllers/workflow/workflow-plan.ts';
+import { isKeptApart, outlined, plannedWorkflow } from '../../controllers/workflow/workflow-plan.ts';
 import type { HistoryDoor } from './history-places.ts';
 import type { ObjectlessDoor } from './objectless-door.ts';
 import { findPastRun } from './past-runs.ts';
@@ -73,7 +73,7 @@ export class RunDoor {
     if (served !== undefined) return served;
     const workflow = (await this.#present({ namespace, name })) ?? (await this.#past({ namespace, name }));
     if (workflow === undefined) return undefined;
-    return this.#look(workflow, known?.identity.uid === runUidOf(workflow) ? known : undefined);
+    return this.#look(outlined(workflow), known?.identity.uid === runUidOf(workflow) ? known : undefined);
   }
 
   /** A run leaves its store only after its Workflow exists, so the store is asked first. */

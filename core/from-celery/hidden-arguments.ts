@@ -1,0 +1,61 @@
+import { defined } from '#core/base/defined.ts';
+import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
+import type { Element, MapElement, TaskElement } from '#core/canvas/element.ts';
+import { tasksIn, withInner } from '#core/canvas/inner-elements.ts';
+import type { SentMessage } from '#core/canvas/sent.ts';
+import { reprHeaders, type ReprHeader } from '#core/celery/client-headers.ts';
+import { notShown } from './shown-spec.ts';
+
+const hiddenValue = stringifyJson(notShown);
+const hiddenList = stringifyJson([notShown]);
+const hiddenKwargs = stringifyJson({ [notShown]: true });
+
+/** Whether a client gave any task of the element `argsrepr` or `kwargsrepr`. */
+export function hidesArguments(element: Element): boolean {
+  return tasksIn(element).some((task) => reprHeaders.some((name) => hasHeader(task, name)));
+}
+
+/** Of a folded group, one member is enough. */
+function hasHeader({ sent, byMember }: TaskElement, name: ReprHeader): boolean {
+  return (sent?.headers?.[name] ?? byMember?.headers?.[name]) !== undefined;
+}
+
+/** The same steps, with a mark in place of the arguments that `argsrepr` and `kwargsrepr` hide. Repeats change nothing. */
+export function withoutHidden(root: Element): Element {
+  return hidesArguments(root) ? marked(root) : root;
+}
+
+function marked(element: Element): Element {
+  if (element.kind === 'Task') return withInner(markedTask(element), marked);
+  return withInner(element.kind === 'Map' ? markedItems(element) : element, marked);
+}
+
+function markedTask(task: TaskElement): TaskElement {
+  const { sent, byMember } = task;
+  const ofMembers = (texts: readonly JsonText[] | undefined, name: ReprHeader, mark: JsonText) =>
+    texts?.map((text, at) => ((sent?.headers?.[name] ?? byMember?.headers?.[name]?.[at]) == null ? text : mark));
+  const args = ofMembers(byMember?.args, 'argsrepr', hiddenList);
+  const kwargs = ofMembers(byMember?.kwargs, 'kwargsrepr', hiddenKwargs);
+  return {
+    ...task,
+    ...(hasHeader(task, 'argsrepr') && task.args.length > 0 ? { args: [hiddenValue] } : {}),
+    ...(hasHeader(task, 'kwargsrepr') && task.kwargs !== '{}' ? { kwargs: hiddenKwargs } : {}),
+    ...defined({
+      sent: sent && withoutBodyArguments(sent),
+      byMember: byMember && { ...byMember, ...defined({ args, kwargs }) },
+    }),
+  };
+}
+
+/** An errback's copy of a chord's body does not say what that body hides. */
+function withoutBodyArguments(sent: SentMessage): SentMessage {
+  const inPlaceOf = sent.inPlaceOf && { ...sent.inPlaceOf, args: [hiddenValue], kwargs: hiddenKwargs };
+  return { ...sent, ...defined({ inPlaceOf }) };
+}
+
+/** Items are positional arguments of a task, but named ones of Celery's `map`. So either text hides them. */
+function markedItems(map: MapElement): MapElement {
+  const { over, each, unpack } = map;
+  if (over.from !== 'List' || !hidesArguments(each)) return map;
+  return { ...map, over: { ...over, items: over.items.map(() => (unpack ? hiddenList : hiddenValue)) } };
+}

@@ -1,0 +1,91 @@
+import { inflateRawSync } from 'node:zlib';
+import { describe, expect, test } from 'vitest';
+import { stringifyJson } from '#core/base/json-text.ts';
+import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
+import { givenStepsOf } from '#cli/kubectl/logs/given-steps.ts';
+import { readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
+import { outlined, plannedWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
+import { canvasFacts, chain, chord, group, runMessage, sig, workflowOf } from '../support/sent-canvas.ts';
+import { planOfSent, rawMessagesOf } from './sent-run.ts';
+
+const secret = 'open-sesame';
+const times = <T>(count: number, make: (at: number) => T): T[] => Array.from({ length: count }, (_, at) => make(at));
+const logIn = (options: object = {}, password = secret) =>
+  sig('log_in', ['ann'], { kwargs: { password }, options: { kwargsrepr: '{***}', ...options } });
+const unlock = (pin: string, options: object = { argsrepr: '(***)' }) => sig('unlock', [pin], { options });
+
+function read(canvas: object) {
+  const reading = readCanvas(runMessage(canvas, { kwargsText: stringifyJson({ as_celery: true }) }), canvasFacts);
+  if (reading.is !== 'Workflow') throw new Error(JSON.stringify(reading));
+  return { ...reading, workflow: workflowOf(reading) };
+}
+
+/** All that somebody learns who may read the Workflow, and unpacks what is packed. */
+function visibleIn(workflow: Workflow): string {
+  const packed = (workflow.spec as WorkflowSpec).celeryCanvas?.split(' ').at(-1) ?? '';
+  return JSON.stringify(workflow) + inflateRawSync(Buffer.from(packed, 'base64')).toString();
+}
+
+describe.each<[string, object]>([
+  ['named arguments', chain([logIn(), sig('next')])],
+  ['positional arguments', unlock(secret)],
+  ['an empty text', unlock(secret, { argsrepr: '' })],
+  ['a header, as arpeggio_celery writes it', unlock(secret, { headers: { argsrepr: '(***)' } })],
+  ['the option of a group', group([sig('a', [secret]), sig('b', [secret])], { argsrepr: '(***)' })],
+  ['a callback', sig('a', [], { options: { link: [logIn()] } })],
+  ['an errback', sig('a', [], { options: { link_error: [logIn()] } })],
+  ['a body that its errback is told about', chord([sig('a'), sig('b')], logIn({ link_error: [sig('told')] }))],
+  ['a wide group of equal calls', group(times(30, () => logIn()))],
+  ['a wide group of different calls', group(times(30, (at) => unlock(`${secret}${at}`)))],
+  ['one member of a wide group', group(times(30, (at) => (at === 7 ? unlock(secret) : unlock(`${at}`, {}))))],
+  ['one of many equal calls', group(times(30, (at) => (at === 7 ? unlock(secret) : unlock(secret, {}))))],
+  [
+    'a group too long to be shown',
+    group(times(30, (at) => ({ ...logIn({}, `${secret}${at}`), args: [String(at).repeat(20_000)] }))),
+  ],
+  [
+    'chunks',
+    sig('celery.chunks', [], { kwargs: { task: sig('a'), it: [[secret]], n: 1 }, options: { kwargsrepr: '' } }),
+  ],
+])('what a client hides by %s', (_, canvas) => {
+  test('is not in the Workflow, which has the same steps and no warning', () => {
+    const { workflow, apart, notes } = read(canvas);
+    expect(visibleIn(workflow)).not.toContain(secret);
+    expect(notes).toEqual([]);
+    const [real, shown] = [planOfSent(workflow, apart), planOfSent(outlined(workflow))];
+    expect(JSON.stringify(real.steps)).toContain(secret);
+    expect(shown.steps.map(({ path }) => path)).toEqual(real.steps.map(({ path }) => path));
+  });
+});
+
+test('a task gets its arguments and the given text, and all else is shown', async () => {
+  const { workflow, apart } = read(chain([logIn({ task_id: 'first' }), sig('next', ['plain'])]));
+  expect(workflow.spec).toMatchObject({
+    chain: [{ args: ['ann'], kwargs: { '(not shown)': true } }, { args: ['plain'] }],
+  });
+  expect([...givenStepsOf(workflow)]).toEqual([['first', 1]]);
+  const [first = '', next = ''] = await rawMessagesOf(planOfSent(workflow, apart));
+  const { body, headers } = JSON.parse(first) as { body: string; headers: object };
+  expect(atob(body)).toContain(`["ann"],{"password":"${secret}"}`);
+  expect(headers).toMatchObject({ argsrepr: '(...)', kwargsrepr: '{***}' });
+  expect(first.split('"kwargsrepr"')).toHaveLength(2);
+  expect(JSON.parse(next)).toHaveProperty('headers.kwargsrepr', '{}');
+});
+
+test('each member of a wide group gets its own text', async () => {
+  const { workflow, apart } = read(group(times(25, (at) => unlock(secret, { argsrepr: `(${at})` }))));
+  const messages = await rawMessagesOf(planOfSent(workflow, apart));
+  expect(messages.map((raw) => JSON.parse(raw) as unknown)).toMatchObject(
+    times(25, (at) => ({ headers: { argsrepr: `(${at})` } })),
+  );
+});
+
+test('a Workflow never runs with the marks in place of its arguments', () => {
+  const { workflow } = read(logIn());
+  for (const apart of [undefined, read(logIn({}, 'other')).apart])
+    expect(plannedWorkflow(workflow, apart)).toHaveProperty('error', expect.stringContaining('send the canvas again'));
+});
+
+test('a viewer who guesses the password cannot tell by the reference', () => {
+  expect(read(logIn()).workflow.spec).not.toEqual(read(logIn()).workflow.spec);
+});

@@ -1,0 +1,40 @@
+import { expect } from 'vitest';
+import type { Plan } from '#core/canvas/plan.ts';
+import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
+import type { TaskMessage } from '#core/celery/task-message.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import { plannedWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
+import type { Route } from '#operator/runs/ports/route.ts';
+import { settle } from '../support/hand-clock.ts';
+import { RunWorld } from './run-world.ts';
+
+export function planOfSent(workflow: Workflow, apart?: string): Plan {
+  const planned = plannedWorkflow(workflow, apart);
+  if (!planned.ok) throw new Error(planned.error);
+  return planned.value.plan;
+}
+
+export function decoded(raw: string): TaskMessage {
+  const message = decodeTaskMessage(raw);
+  if (!message.ok) throw new Error(message.error.message);
+  return message.value;
+}
+
+/** The messages of a whole run, in which every task returns `value`. */
+export async function rawMessagesOf(plan: Plan, route: Partial<Route> = {}, value: unknown = 7): Promise<string[]> {
+  const world = new RunWorld();
+  const { settings } = world;
+  const order = { uid: settings.run.uid, plan, digest: '', settings, onChange: () => undefined };
+  const driver = await (
+    await world.engine()
+  ).begin({ ...order, router: (task) => ({ ...world.router(task, undefined), ...route }) });
+  driver?.release();
+  await settle();
+  const messages: string[] = [];
+  for (let raw = world.waiting.shift(); raw !== undefined; raw = world.waiting.shift()) {
+    messages.push(raw);
+    await world.succeed({ ...decoded(raw), args: [], raw }, value);
+  }
+  expect(driver?.run.view.evaluation.states[0]).toBe('Succeeded');
+  return messages;
+}
