@@ -1,5 +1,6 @@
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
+import type { ResultExpiry } from '#core/celery/result-expiry.ts';
 import type { Condition } from '#core/expressions/condition.ts';
 import type { FailureBound, MapSource, TaskOptions } from './element.ts';
 import { memberMessage, type SentMessage, type SentRun, type TemplateCaller } from './sent.ts';
@@ -118,6 +119,8 @@ export interface Plan {
   readonly sent?: SentRun;
   /** Present in place of `sent` if a client called the Workflow's template. */
   readonly caller?: TemplateCaller;
+  /** How long the client's app keeps results, for those that the engine stores. Absent: as Celery does by default. */
+  readonly resultExpiry?: ResultExpiry;
 }
 
 /** Throws RangeError for a number that the plan has no step for. */

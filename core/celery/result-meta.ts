@@ -96,11 +96,13 @@ export function decodeResultMeta(text: string): Result<StoredResult, DecodeError
 /** How Celery's workers and ours begin a SUCCESS. */
 const successFirst = '{"status": "SUCCESS", "result": ';
 
-const afterValue = ', "traceback": null, "children": [], "date_done": ';
+const afterValue = ', "traceback": null, "children": ';
+/** No child, or the next task of a chain. */
+const usualChildren = String.raw`(\[\]|\[\[\["[ !#-[\]-~]*", null\], null\]\])`;
 /** A string without escapes, whose text is its value. */
 const plain = String.raw`"([ !#-[\]-~]*)"`;
 const usualEnd = new RegExp(
-  `${plain}, (?:"group_id": ${plain}, )?(?:"parent_id": ${plain}, )?"task_id": ${plain}\\}$`,
+  `${usualChildren}, "date_done": ${plain}, (?:"group_id": ${plain}, )?(?:"parent_id": ${plain}, )?"task_id": ${plain}\\}$`,
   'y',
 );
 
@@ -117,17 +119,17 @@ function usualSuccessOf(text: string): StoredResult | undefined {
   if (end === null || resultText.length !== valueEnd - successFirst.length) return undefined;
   if (resultText !== 'null' && !isPythonJson(resultText)) return undefined;
   return {
-    id: end[4],
+    id: end[5],
     status: 'SUCCESS',
     resultText,
     excType: undefined,
     excModule: undefined,
     excMessageText: undefined,
     traceback: null,
-    childrenText: '[]' as JsonText,
-    dateDone: end[1] ?? null,
-    groupId: end[2] ?? null,
-    parentId: end[3] ?? null,
+    childrenText: end[1] as JsonText,
+    dateDone: end[2] ?? null,
+    groupId: end[3] ?? null,
+    parentId: end[4] ?? null,
     worker: undefined,
     isReference: false,
   };

@@ -10,6 +10,8 @@ export interface ResultWrite {
    * write does to a SUCCESS. Default: to none.
    */
   readonly keepsEndsFrom?: number | undefined;
+  /** How long it is kept. 0: for ever. Default: as long as the store keeps results. */
+  readonly expiresSeconds?: number | undefined;
 }
 
 /** The facts about a stored result that can be read without fetching it. */

@@ -25,14 +25,14 @@ export function deliver(
   driver.observe(observation);
 }
 
-/** Reads a result again that is too large for most steps. A batch may return more. */
+/** Reads a result again that is too large for most steps. A batch and a task of a sent canvas may return more. */
 function byLimitOfStep(
   seen: ObservedResult,
   { id, text }: { readonly id: string; readonly text: string },
   { run }: DrivenRun,
   { payloadLimits }: DeliveryPorts,
 ): ObservedResult {
-  const resultBytes = resultLimitOf(run.plan.steps[seen.observation.step], payloadLimits);
+  const resultBytes = resultLimitOf(run.plan, seen.observation.step, payloadLimits);
   if (resultBytes === payloadLimits.resultBytes) return seen;
   return observationOf(id, text, { payloadLimits: { ...payloadLimits, resultBytes } }) ?? seen;
 }

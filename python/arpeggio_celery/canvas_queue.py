@@ -18,6 +18,8 @@ RUN_TASK = 'arpeggio.run'
 # The operator keeps the rules of each queue in this hash (`rulesText` in `core/traffic/traffic-rules.ts`).
 RULES_KEY = 'arp:traffic'
 CANVASES_WORD = 4
+# `core/celery/result-expiry.ts`. Not a setting of the run, which an older operator would refuse.
+EXPIRES_HEADER = 'arpeggio_result_expires'
 ASK_EVERY_SECONDS = 5
 # `sentCanvasBytes` in `core/base/limits.ts`. The operator reads no longer message, so it could not end its ids.
 MOST_MIB = 47
@@ -65,6 +67,12 @@ class CanvasQueue:
             return False
         return True
 
+    def _expiry(self) -> str:
+        """The seconds for which the app keeps results, and those for failures. 0 is for ever."""
+        backend = self._app.backend
+        seconds = backend.prepare_expires(None, int)
+        return f'{seconds or 0} {getattr(backend, "failure_expires", seconds) or 0}'
+
     def publish(self, canvas: object, settings: Mapping[str, Any], options: Options, more_headers: Options) -> str:
         """Returns the id of the message. Receivers of signals do not see it: for the app it is no task."""
         conf, run_id = self._app.conf, str(uuid4())
@@ -72,6 +80,7 @@ class CanvasQueue:
         headers, properties, body, _ = self._app.amqp.as_task_v2(
             run_id, RUN_TASK, [canvas], kwargs, ignore_result=True, argsrepr='(...)', kwargsrepr='{...}'
         )
+        headers[EXPIRES_HEADER] = self._expiry()
         content_type, encoding, text = serialization.dumps(body, serializer='json')
         if len(text) > MOST_MIB * 2**20:
             raise UnsupportedCanvas(f'it is more than {MOST_MIB} MiB long as JSON')

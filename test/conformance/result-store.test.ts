@@ -35,6 +35,14 @@ describe("Celery's keys", () => {
     expect(left).toBeLessThanOrEqual(86_400);
   });
 
+  test('hold each result for as long as its write says', async () => {
+    const [own, text] = [client(), '{"status": "FAILURE"}'];
+    const writes = [0, 600].map((expiresSeconds) => ({ id: `for-${expiresSeconds}`, text, expiresSeconds }));
+    await new RedisResultStore({ client: own, openSubscriber: client, prefix: '' }).store(writes);
+    expect(await own.ttl('celery-task-meta-for-0')).toBe(-1);
+    expect(await own.ttl('celery-task-meta-for-600')).toSatisfy((left: number) => left > 500 && left <= 600);
+  });
+
   test('a SUCCESS of a writer with another order of fields is final too', async () => {
     const own = client();
     await own.set('celery-task-meta-odd', '{"result": 1, "status": "SUCCESS"}');

@@ -97,6 +97,60 @@ show([*states, notes.blpop('failed', 100)[1].decode() == failed.parent.id, notes
     expect(shown).toEqual([['FAILURE', 'SUCCESS', 'FAILURE', 'FAILURE', 'FAILURE'], 'FAILURE', 'REVOKED', true, 0]);
   });
 
+  test('a task gets what kwargsrepr hides and that text, also as a callback', async () => {
+    const shown = await python(`
+hiding = lambda **options: log_in.s(password='sesame').set(kwargsrepr='{***}', **options)
+result = (echo.s(1) | hiding()).apply_async(link=hiding(task_id='hiding-callback'))
+show([result.get(timeout=100), app.AsyncResult('hiding-callback').get(timeout=100)])`);
+    expect(shown).toEqual([
+      ['sesame', '{***}'],
+      ['sesame', '{***}'],
+    ]);
+  });
+
+  test('steps have the children that they have in Celery', async () => {
+    const [ours, native] = (await python(`
+from uuid import uuid4
+def families(**options):
+    found = []
+    for rest in (
+        lambda first: first | echo.s() | echo.s(),
+        lambda first: first | group(echo.s() for _ in range(22)),
+        lambda first: first | group(echo.s(), echo.s()) | echo.s(),
+        lambda first: first.set(link=[echo.s()]) | echo.s(),
+        lambda first: first.set(link=[echo.s(), invert.s()]),
+        lambda first: first | stop.s() | echo.s(),
+        lambda first: first | invert.si(0) | echo.s(),
+    ):
+        first = str(uuid4())
+        rest(echo.s(1).set(task_id=first)).apply_async(**options)
+        found.append(first)
+    return [family_of(app.AsyncResult(first), {}) for first in found]
+show([families(), families(arpeggio=False)])`)) as unknown[][];
+    expect(ours).toEqual(native);
+    expect(ours).not.toContainEqual([]);
+  });
+
+  test('what the operator stores expires as the app says, also never', async () => {
+    const shown = await python(`
+lives = lambda result: ended(result) and notes.ttl(app.backend.get_key_for_task(result.id))
+found = []
+for seconds in (600, 0):
+    app.conf.result_expires = app.backend.expires = app.backend.failure_expires = seconds
+    skipped, refused = (invert.s(0) | echo.s())(), (echo.s(1) | echo.s()).apply_async(arpeggio={'dead_line': 5})
+    run = app.AsyncResult(arpeggio_celery.workflow_name(skipped)[len('canvas-'):])
+    found.append([lives(each) for each in (skipped, refused, run)])
+show([[400 < each <= 600 for each in found[0]], found[1]])`);
+    expect(shown).toEqual([
+      [true, true, true],
+      [-1, -1, -1],
+    ]);
+  });
+
+  test('a result of some megabytes passes between steps', async () => {
+    expect(await python('show((text.s(3_000_000) | length.s())().get(timeout=100))')).toBe(3_000_000);
+  });
+
   test('a task that expires is REVOKED', async () => {
     const shown = await python(`
 from datetime import datetime, timezone

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
+import { limits } from '#core/base/limits.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { sentMessageOf } from '#core/canvas/plan.ts';
+import { sentMessageOf, type TaskStep } from '#core/canvas/plan.ts';
 import type { TaskMessage, TaskMessageDraft } from '#core/celery/task-message.ts';
 import { resolveTemplate } from '#core/resources/templates/resolve-template.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
+import { followsHeaderOf } from '#core/workflow/publish/follows-header.ts';
 import { CanvasReader } from '#operator/controllers/canvas/canvas-reader.ts';
 import { idsOfMessage, readCanvas } from '#operator/controllers/canvas/read-canvas.ts';
 import type { Route } from '#operator/runs/ports/route.ts';
@@ -127,6 +129,28 @@ test('a flat chain of a hundred fan-outs runs, although Celery nests each in the
 test('an empty chain adds nothing to the results of a group', async () => {
   const messages = await messagesOf(sent(chord([chain([]), sig('a'), chain([chain([])])], sig('sum'))));
   expect(messages.at(-1)?.argsText).toBe('[[7]]');
+});
+
+test('a result passes between steps up to the limit of a message, and fails its step above it', async () => {
+  const plan = planOf(sent(chain([sig('a'), sig('b', [], { immutable: true })])));
+  const most = limits.listBytes - '""'.length;
+  expect(await rawMessagesOf(plan, {}, 'x'.repeat(most))).toHaveLength(2);
+  await expect(rawMessagesOf(plan, {}, 'x'.repeat(most + 1))).rejects.toThrow("'Failed'");
+});
+
+test('a task is told the ids of a chain in the group after it, unless they are too many for a header', () => {
+  const member = (at: number) => chain(['a', 'b'].map((id) => sig(id, [], { options: { task_id: `${id}${at}` } })));
+  const toldOf = (count: number, mostBytes: number): unknown => {
+    const plan = planOf(sent(chain([sig('first'), group(times(count, member), { task_id: 'all' })])));
+    const [[, text] = []] = followsHeaderOf(plan, { step: plan.steps[1] as TaskStep, member: 0 }, mostBytes);
+    return JSON.parse(text ?? '');
+  };
+  const result = (at: number) => [[`b${at}`, [[`a${at}`, null], null]], null];
+  expect(toldOf(30, 2_000)).toEqual({
+    chain: 1,
+    children_by_chain: JSON.stringify([[['all', null], times(30, result)]]),
+  });
+  expect(toldOf(100, 2_000)).toEqual({ chain: 1 });
 });
 
 test('only results before the last go to the store of large values while Redis has room for them', async () => {

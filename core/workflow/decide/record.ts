@@ -46,7 +46,7 @@ export function recordOf(
   const mayTryAgain = !isCalledOff(plan, state, seen);
   // A task that was not in flight when it was called off stays so. An older attempt cannot change that.
   if (!counts(slot, seen) || !(mayTryAgain || isInFlight(slot.state))) return undefined;
-  const outcome = outcomeOf({ step, slot, at, mayTryAgain }, seen, context);
+  const outcome = outcomeOf({ plan, step, slot, at, mayTryAgain }, seen, context);
   if (outcome === undefined) return undefined;
   const { keep, ...changes } = outcome;
   const next = markedIfHit({ ...slot, atTicks: context.nowTicks, ...changes }, seen);
@@ -67,6 +67,7 @@ export function succeeds({ seen }: Observation): boolean {
 }
 
 interface Attempt {
+  readonly plan: Plan;
   readonly step: TaskStep;
   readonly slot: Slot;
   readonly at: number;
@@ -77,7 +78,7 @@ interface Attempt {
 type Outcome = Partial<Omit<Slot, 'state'>> & { readonly state: SlotState; readonly keep?: JsonText };
 
 function outcomeOf(attempt: Attempt, seen: Observation, context: RecordContext): Outcome | undefined {
-  const { step, slot } = attempt;
+  const { slot } = attempt;
   switch (seen.seen) {
     case 'Reported':
       return slot.state === 'Published' ? { state: 'Running' } : undefined;
@@ -87,9 +88,9 @@ function outcomeOf(attempt: Attempt, seen: Observation, context: RecordContext):
     case 'Retrying':
       return retrying(slot);
     case 'Succeeded':
-      return succeeded(step, seen, context.payloadLimits);
+      return succeeded(attempt, seen, context.payloadLimits);
     case 'TooLarge':
-      return tooLarge(step, seen.bytes, context.payloadLimits);
+      return tooLarge(attempt, seen.bytes, context.payloadLimits);
     case 'Failed':
       return failedOrCarried(attempt, seen.failure, context);
     case 'Revoked':
@@ -112,22 +113,23 @@ function retrying({ state }: Slot): Outcome | undefined {
 
 /** The value of a task that ended its chain is that of the chain, whatever the next step would have asked for. */
 function succeeded(
-  step: TaskStep,
+  attempt: Attempt,
   { result: own, added, cleared }: Extract<Observation, { seen: 'Succeeded' }>,
   payloadLimits: RecordContext['payloadLimits'],
 ): Outcome {
+  const { plan, step } = attempt;
   const result = added === undefined ? own : withAdded(own, added);
-  if (isLongerThan(result, resultLimitOf(step, payloadLimits)))
-    return tooLarge(step, utf8Length(result), payloadLimits);
+  if (isLongerThan(result, resultLimitOf(plan, step.index, payloadLimits)))
+    return tooLarge(attempt, utf8Length(result), payloadLimits);
   return step.valueWanted || cleared !== undefined ? { state: 'Succeeded', keep: result } : { state: 'Succeeded' };
 }
 
-function tooLarge(step: TaskStep, bytes: number, payloadLimits: RecordContext['payloadLimits']): Outcome {
-  const most = resultLimitOf(step, payloadLimits);
+function tooLarge({ plan, step }: Attempt, bytes: number, payloadLimits: RecordContext['payloadLimits']): Outcome {
+  const most = resultLimitOf(plan, step.index, payloadLimits);
   const size = `the result is ${bytes} bytes, more than the ${most} that a run keeps; `;
   const wayOut =
     step.batch === undefined
-      ? `set largeValues of its TaskQueue, or store it elsewhere and return a reference to it; ${wayToRaise('resultBytes')}`
+      ? `set largeValues of its TaskQueue, or store it elsewhere and return a reference to it; ${wayToRaise(plan.sent === undefined ? 'resultBytes' : 'listBytes')}`
       : `the results of a batch are never large values, so store them elsewhere and return references; ${wayToRaise(most === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
   return ended(step, 'Failed', engineFailure('ResultTooLarge', `${step.path}: ${size}${wayOut}`));
 }

@@ -1,27 +1,51 @@
+import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
+import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { Plan, TaskStep } from '#core/canvas/plan.ts';
 import { whatFollows } from '#core/canvas/what-follows.ts';
 import { followsHeader } from '#core/celery/stand-ins.ts';
 import { mayAddToChord } from '../values/added-members.ts';
+import { childrenOf } from './children.ts';
 
 type Headers = readonly (readonly [name: string, text: JsonText])[];
 
-/** The members of a map share one step. */
-const known = new WeakMap<TaskStep, Headers>();
-
-/** The header that tells the launcher what to stand in for. None for a task that nothing follows. */
-export function followsHeaderOf(plan: Plan, step: TaskStep): Headers {
-  const headers = known.get(step) ?? headerOf(plan, step);
-  known.set(step, headers);
-  return headers;
+interface Follows {
+  readonly counts: { readonly chain?: number; readonly callbacks?: number; readonly chord?: true };
+  readonly next: readonly number[];
+  readonly links: readonly number[];
 }
 
-function headerOf(plan: Plan, step: TaskStep): Headers {
+/** The members of a map share one step. */
+const known = new WeakMap<TaskStep, Follows>();
+
+/**
+ * The header that tells the launcher what to stand in for, and which children the result has. None for a task that nothing
+ * follows. Children that need more than `mostChildrenBytes` are left out.
+ */
+export function followsHeaderOf(
+  plan: Plan,
+  { step, member }: { readonly step: TaskStep; readonly member: number },
+  mostChildrenBytes = 0,
+): Headers {
+  const { counts, next, links } = known.get(step) ?? followsOf(plan, step);
+  known.set(step, { counts, next, links });
+  if (Object.keys(counts).length === 0) return [];
+  // As text, because each level of a list costs more in a header of AMQP.
+  const textOf = (started: readonly number[]): string | undefined => {
+    const children = plan.sent === undefined || started.length === 0 ? undefined : childrenOf(plan, started, member);
+    const text = children && JSON.stringify(children);
+    return text === undefined || isLongerThan(text, mostChildrenBytes) ? undefined : text;
+  };
+  const children = defined({ children_by_callbacks: textOf(links), children_by_chain: textOf(next) });
+  return [[followsHeader, stringifyJson({ ...counts, ...children })]];
+}
+
+function followsOf(plan: Plan, step: TaskStep): Follows {
   const { rest, links } = whatFollows(plan, step);
-  const follows = {
+  const counts = {
     ...(rest.length === 0 ? {} : { chain: rest.length }),
     ...(links.length === 0 ? {} : { callbacks: links.length }),
-    ...(mayAddToChord(plan, step) ? { chord: true } : {}),
+    ...(mayAddToChord(plan, step) ? ({ chord: true } as const) : {}),
   };
-  return Object.keys(follows).length === 0 ? [] : [[followsHeader, stringifyJson(follows)]];
+  return { counts, next: rest.slice(0, 1), links };
 }

@@ -40,6 +40,8 @@ export interface MessageForm {
   readonly carriesErrbacks: boolean;
   /** A longer result goes to the value store, and travels on as a reference. Absent: every result travels itself. */
   readonly valuesAbove?: number;
+  /** The room in a header for the ids of what follows a task. Absent: none. */
+  readonly mostChildrenBytes?: number;
   /** Names the place of an attempt in the trace of the run. Absent: nobody collects traces. */
   readonly trace?: { traceparentOf(id: TaskId): string };
 }
@@ -167,7 +169,8 @@ function commonOf(
       rootIdOf(run),
     parentId: parentOf(run, { plan, state }, step, member),
     ...headersOf({ uid: run.uid, plan }, due, {
-      ...{ slot, valuesAbove: form.valuesAbove, more: form.carriesErrbacks ? followsHeaderOf(plan, step) : [] },
+      ...{ slot, valuesAbove: form.valuesAbove },
+      more: form.carriesErrbacks ? followsHeaderOf(plan, due, form.mostChildrenBytes) : [],
       traceparent: form.trace?.traceparentOf(taskIdOf(run, { step: step.index, member, attempt: slot.attempt })),
     }),
     priority: celeryPriority(priority),

@@ -176,7 +176,8 @@ export class RedisResultStore implements ResultStore {
     const answers = await this.#inParts(writes, (part) => {
       const keys = part.map(({ id }) => keyPrefix + id);
       const keepEnds = JSON.stringify(part.map(({ keepsEndsFrom }) => keepsEndsFrom ?? false));
-      return storeResults.run(this.#options.client, keys, [this.#ttl, ...part.map(({ text }) => text), keepEnds]);
+      const ttls = JSON.stringify(part.map(({ expiresSeconds }) => String(expiresSeconds ?? this.#ttl)));
+      return storeResults.run(this.#options.client, keys, [ttls, ...part.map(({ text }) => text), keepEnds]);
     });
     return answers.map((answer) => answer === 1);
   }

@@ -28,11 +28,11 @@ end
 `;
 
 /**
- * Stores results. KEYS: the results. ARGV: seconds to live, a text for each key, then a JSON list with the
- * `keepsEndsFrom` of each key, or false.
+ * Stores results. KEYS: the results. ARGV: a JSON list of texts with the seconds to live of each key, a text for each
+ * key, then a JSON list with the `keepsEndsFrom` of each key, or false.
  */
 export const storeScript = `${storeFunction}
-local answers, keepsEndsFrom = {}, cjson.decode(ARGV[#ARGV])
+local answers, ttls, keepsEndsFrom = {}, cjson.decode(ARGV[1]), cjson.decode(ARGV[#ARGV])
 local function ended(key, from)
   local status = string.match(redis.call('GETRANGE', key, 0, 63), '^{%s*"status":%s*"([^"]*)"')
   if status ~= 'FAILURE' and status ~= 'REVOKED' then return false end
@@ -40,7 +40,7 @@ local function ended(key, from)
 end
 for i, key in ipairs(KEYS) do
   local isKept = keepsEndsFrom[i] and ended(key, keepsEndsFrom[i])
-  answers[i] = isKept and 0 or store(key, ARGV[1], ARGV[i + 1])
+  answers[i] = isKept and 0 or store(key, ttls[i], ARGV[i + 1])
 end
 return answers
 `;

@@ -1,5 +1,6 @@
 import { limits } from '#core/base/limits.ts';
 import { withEndNumber } from '#core/celery/end-number.ts';
+import { secondsToKeep } from '#core/celery/result-expiry.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import { endText, progressText } from '#core/from-celery/canvas-state.ts';
 import { isObjectless } from '#core/resources/objectless-run.ts';
@@ -14,12 +15,14 @@ import { outlined, plannedWorkflow } from '../workflow/workflow-plan.ts';
 import { emptyStatus } from '../workflow/workflow-report.ts';
 import { isLive, settingsOf } from '../workflow/workflow-settings.ts';
 import type { CanvasPorts, CanvasPortsRegistry } from './canvas-ports.ts';
-import { ignoresResult, sentCanvasOf, workflowNameOf, type SentCanvas } from './canvas-workflow.ts';
+import { ignoresResult, resultExpiryOf, sentCanvasOf, workflowNameOf, type SentCanvas } from './canvas-workflow.ts';
 import { endIdsOfWorkflow } from './end-given-ids.ts';
 import type { RevokedCanvases } from './revoked-canvases.ts';
 
-/** Celery keeps results for a day. What ended before that is not told again. */
-const keptMs = 24 * 3_600_000;
+/** Celery keeps results for a day. */
+const mostKeptMs = 24 * 3_600_000;
+/** An end is told within this time, however soon the app lets results expire. */
+const leastKeptMs = 60_000;
 /** For this long after a revoke, Celery's workers may write REVOKED under the id, whatever the canvas does. */
 const doubtfulMs = 5_000;
 const lookAgainMs = 500;
@@ -94,7 +97,8 @@ export class CanvasResultController implements Controller {
     const isDoubtful = (this.#doubtfulUntilMs.get(key) ?? 0) > this.#deps.nowMs();
     const [stored] = isDoubtful ? await results.read([id]) : [this.#told.get(key)];
     const keepsEndsFrom = firstEndToKeep(workflow, isDoubtful);
-    if (stored !== text) await results.store([{ id, text, isForWorkers: true, keepsEndsFrom }]);
+    const expiresSeconds = isLive(workflow) ? undefined : secondsToKeep(text, resultExpiryOf(workflow));
+    if (stored !== text) await results.store([{ id, text, isForWorkers: true, keepsEndsFrom, expiresSeconds }]);
     this.#told.set(key, text);
     return isDoubtful ? { requeueAfterMs: lookAgainMs } : undefined;
   }
@@ -119,12 +123,13 @@ export class CanvasResultController implements Controller {
   async #textOf(workflow: Workflow, { taskId }: SentCanvas, ports: CanvasPorts): Promise<string | undefined> {
     const { status = {} } = workflow;
     if (isLive(workflow)) return progressText(taskId, { status, total: status.total ?? this.#totalOf(workflow) });
-    if (this.#deps.nowMs() - Date.parse(status.finishedAt ?? '') > keptMs) return undefined;
+    const ageMs = this.#deps.nowMs() - Date.parse(status.finishedAt ?? '');
+    if (ageMs > Math.min(Math.max(keptMsOf(workflow), leastKeptMs), mostKeptMs)) return undefined;
     const stored = await this.#resultOf(workflow);
     const end = endText(taskId, { status, stored });
     const text = statusOf(end) === 'SUCCESS' ? end : withEndNumber(end, endNumberFor(workflow));
     // A run that has stored its outcome has ended the ids of its tasks too.
-    if (stored === undefined && status.state !== 'Succeeded' && this.#told.get(keyOf(workflow)) !== text)
+    if (stored === undefined && mayLackEnds(workflow, ageMs) && this.#told.get(keyOf(workflow)) !== text)
       await endIdsOfWorkflow(workflow, text, { ports, deps: this.#deps });
     return text;
   }
@@ -144,6 +149,21 @@ export class CanvasResultController implements Controller {
     const [glance] = state === 'Failed' ? await ports.results.glance([resultTaskId]) : [];
     return (glance?.bytes ?? 0) > limits.messageBytes ? undefined : (await ports.results.read([resultTaskId]))[0];
   }
+}
+
+/** For this long all results of a run are in the store. */
+function keptMsOf(workflow: Workflow): number {
+  const { seconds = 0, failureSeconds = 0 } = resultExpiryOf(workflow) ?? {};
+  return Math.min(seconds || Infinity, failureSeconds || Infinity) * 1_000;
+}
+
+/**
+ * Whether ids may still wait for an end, given that the run has no outcome in the store. If that has only expired, so have
+ * the results of the tasks that succeeded, and they must not get the run's failure.
+ */
+function mayLackEnds(workflow: Workflow, ageMs: number): boolean {
+  const { state, resultTaskId } = workflow.status ?? {};
+  return state !== 'Succeeded' && (resultTaskId === undefined || ageMs < keptMsOf(workflow) / 2);
 }
 
 function endNumberFor(workflow: Workflow): number {

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { limits } from '#core/base/limits.ts';
+import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/result-expiry.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { stampsAnnotation, type Translation } from '#core/from-celery/translate-canvas.ts';
@@ -13,6 +14,7 @@ const annotations = {
   taskId: 'arpeggio.dev/celery-task-id',
   queue: 'arpeggio.dev/celery-task-queue',
   ignoresResult: 'arpeggio.dev/celery-ignore-result',
+  resultExpires: 'arpeggio.dev/celery-result-expires',
   largeBytes: 'arpeggio.dev/celery-canvas-bytes',
 } as const;
 
@@ -46,6 +48,11 @@ export function ignoresResult({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[annotations.ignoresResult] === 'true';
 }
 
+/** How long the client's app keeps results. Undefined if it did not say. */
+export function resultExpiryOf({ metadata }: KubeObject): ResultExpiry | undefined {
+  return decodeResultExpiry(metadata.annotations?.[annotations.resultExpires]);
+}
+
 /** The size of the canvas if it is large, and otherwise 0. Neither its message nor its spec says it: both may be compressed. */
 export function largeBytesOf({ metadata }: KubeObject): number {
   return Math.max(0, Number(metadata.annotations?.[annotations.largeBytes]) || 0);
@@ -58,6 +65,7 @@ export function buildWorkflow(
   queue: TaskQueue,
 ): KubeObject {
   const traceparent = decodeString(headers.get(traceparentHeader));
+  const expiry = decodeString(headers.get(resultExpiresHeader));
   const { ttlAfterFinished = canvasDefaults.ttlAfterFinished } = queue.spec.canvases ?? {};
   return {
     apiVersion: apiVersionOf(resources.workflows),
@@ -69,6 +77,7 @@ export function buildWorkflow(
         [annotations.taskId]: taskId,
         [annotations.queue]: queue.metadata.name,
         ...(ignoreResult === true ? { [annotations.ignoresResult]: 'true' } : {}),
+        ...(decodeResultExpiry(expiry) === undefined ? {} : { [annotations.resultExpires]: expiry }),
         ...(bytes < limits.largeCanvasBytes ? {} : { [annotations.largeBytes]: String(bytes) }),
         ...(decodeTraceparent(traceparent) === undefined ? {} : { [traceparentAnnotation]: traceparent }),
         ...(stamps === undefined || stamps.length > longestStamps ? {} : { [stampsAnnotation]: stamps }),

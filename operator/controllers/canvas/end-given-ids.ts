@@ -13,13 +13,16 @@ import {
   failureText,
   requestCopies,
   storeEnds,
+  type GivenEnd,
   type Unsuccessful,
 } from '../../runs/given-ids/store-ends.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { plannedWithApart } from '../workflow/planned-with-apart.ts';
 import { outlined } from '../workflow/workflow-plan.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
-import { idsOfMessage, type CanvasEnd } from './read-canvas.ts';
+import { idsOfMessage, resultExpiryIn, type CanvasEnd } from './read-canvas.ts';
+
+type ExpiringEnd = Unsuccessful & Pick<GivenEnd, 'expiry'>;
 
 interface Surroundings {
   readonly ports: CanvasPorts;
@@ -33,7 +36,7 @@ export async function endIdsOfMessage(
   around: Surroundings,
 ): Promise<void> {
   const failure = { exc: encodeException(exception), traceback: nullText };
-  await endIds(given ?? idsOfMessage(text), { status, failure }, around);
+  await endIds(given ?? idsOfMessage(text), { status, failure, expiry: resultExpiryIn(text) }, around);
 }
 
 /** Gives the end of a Workflow, as it is stored for its client, to the ids of its tasks that have none yet. */
@@ -50,17 +53,19 @@ export async function endIdsOfWorkflow(workflow: Workflow, endText: string, arou
   });
   const all = queuesOf(around.deps.reflectors, around.ports.connection.ref);
   const queues = all.filter(({ metadata }) => taskQueues.has(metadata.name)).map(wireNameOf);
-  await endIds({ ids: [...ids], queues }, end, around);
+  await endIds({ ids: [...ids], queues }, { ...end, expiry: plan.resultExpiry }, around);
 }
 
-async function endIds({ ids, queues }: IdsInCanvas, end: Unsuccessful, around: Surroundings): Promise<void> {
+async function endIds({ ids, queues }: IdsInCanvas, end: ExpiringEnd, around: Surroundings): Promise<void> {
   const { results, connection } = around.ports;
   const queue = ids.length === 0 ? undefined : queueOfApp(queues, around);
+  // An end for the app's own store has to last until a pool has copied it.
+  const expiry = queue === undefined ? end.expiry : undefined;
   for (let at = 0; at < ids.length; at += endsPerCall) {
     const part = ids.slice(at, at + endsPerCall);
     const textOf = (id: string): string => copyUnder(id, failureText(id, end, around.deps.nowMs()));
     await storeEnds(
-      part.map((id) => ({ id, text: textOf(id), replaces: false })),
+      part.map((id) => ({ id, text: textOf(id), replaces: false, expiry })),
       results,
     );
     if (queue === undefined) continue;

@@ -1,10 +1,12 @@
 import { isParseable } from '#core/base/count-values.ts';
+import { entries, topLevelSpan } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { Result } from '#core/base/result.ts';
 import type { DecodeError } from '#core/celery/decode-error.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { celeryException, type CeleryException } from '#core/celery/exception.ts';
+import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/result-expiry.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
 import { hidesArguments, withoutHidden } from '#core/from-celery/hidden-arguments.ts';
@@ -93,6 +95,13 @@ export function idsOfMessage(text: string): IdsInCanvas {
 }
 
 const noIds: IdsInCanvas = { ids: [], queues: [] };
+
+/** How long the client of a canvas keeps results, if the message says it. Its body is not read. */
+export function resultExpiryIn(text: string): ResultExpiry | undefined {
+  const span = topLevelSpan(text, 'headers');
+  const given = span && entries(text.slice(span[0], span[1]))?.get(resultExpiresHeader);
+  return decodeResultExpiry(given?.slice(1, -1));
+}
 
 function inflate(type: string, body: string): string | undefined {
   return decompressedText(type, Buffer.from(body, 'base64'));

@@ -4,6 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { DecodeError } from '#core/celery/decode-error.ts';
 import { encodeException, exceptionRepr } from '#core/celery/exception.ts';
+import { secondsToKeep, type ResultExpiry } from '#core/celery/result-expiry.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
@@ -18,7 +19,7 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { largeBytesOf, sentCanvasOf, workflowNameOf } from './canvas-workflow.ts';
 import { endIdsOfMessage } from './end-given-ids.ts';
-import { canvasFailure, tooLarge, type CanvasEnd, type CanvasReading } from './read-canvas.ts';
+import { canvasFailure, resultExpiryIn, tooLarge, type CanvasEnd, type CanvasReading } from './read-canvas.ts';
 import { readInformed } from './read-informed.ts';
 import { withTemplate } from './with-template.ts';
 
@@ -68,7 +69,7 @@ export async function takeCanvases(
     const place = { queue, deps, noted, bytes: message.text.length };
     const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await keep(reading, place);
     if (end !== undefined) await endIdsOfMessage(message.text, end, { ports, deps });
-    if (end !== undefined) await storeEnd(reading.id, end, ports);
+    if (end !== undefined) await storeEnd(reading.id, end, ports, resultExpiryIn(message.text));
     else made.add(name);
     if (end?.status === 'FAILURE') warnOfRefusal(reading.id, end, place);
     await message.remove();
@@ -207,8 +208,14 @@ function idIn(text: string): string | undefined {
   }
 }
 
-async function storeEnd(id: string, { status, exception }: CanvasEnd, { results }: CanvasPorts): Promise<void> {
+async function storeEnd(
+  id: string,
+  { status, exception }: CanvasEnd,
+  { results }: CanvasPorts,
+  expiry?: ResultExpiry,
+): Promise<void> {
   const resultText = encodeException(exception);
   const dateDone = new Date().toISOString().replace('Z', '+00:00');
-  await results.store([{ id, text: encodeResultMeta({ id, status, resultText, dateDone }), isForWorkers: true }]);
+  const text = encodeResultMeta({ id, status, resultText, dateDone });
+  await results.store([{ id, text, isForWorkers: true, expiresSeconds: secondsToKeep(text, expiry) }]);
 }

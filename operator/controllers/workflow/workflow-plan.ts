@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { planOf } from '#core/canvas/compile.ts';
 import type { Canvas } from '#core/canvas/element.ts';
 import type { Plan } from '#core/canvas/plan.ts';
+import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { asCopy } from '#core/from-celery/canvas-of-spec.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
@@ -12,7 +13,7 @@ import { outlineOf, type RunOutline } from '#core/workflow/admission/run-outline
 import { frozenText } from '#core/workflow/publish/digest.ts';
 import { lateEta } from '#core/workflow/decide/late-eta.ts';
 import { canvasOfSpec, isReference, outlinedSpec } from '#io/compression/packed-canvas.ts';
-import { sentCanvasOf } from '../canvas/canvas-workflow.ts';
+import { resultExpiryOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import { callerOf } from '../canvas/template-caller.ts';
 
 /** A Workflow that can be run. */
@@ -63,8 +64,10 @@ export function plannedWorkflow(workflow: Workflow, apart?: string): Result<Plan
 /** The plan, with what a Celery client has said that waits for this Workflow. */
 function planFor(workflow: Workflow, canvas: Canvas): Result<Plan, string> {
   const taskId = sentCanvasOf(workflow)?.taskId;
-  if (canvas.sent !== undefined)
-    return ok(planOf(canvas.sent.id === taskId ? canvas : asCopy(canvas, workflow.metadata.uid)));
+  if (canvas.sent !== undefined) {
+    if (canvas.sent.id !== taskId) return ok(planOf(asCopy(canvas, workflow.metadata.uid)));
+    return ok({ ...planOf(canvas), ...defined({ resultExpiry: resultExpiryOf(workflow) }) });
+  }
   if (taskId === undefined || (workflow.spec as WorkflowSpec).template === undefined) return ok(planOf(canvas));
   const caller = callerOf(workflow);
   return caller.ok ? ok({ ...planOf(canvas), caller: caller.value }) : caller;

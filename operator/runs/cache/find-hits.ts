@@ -52,12 +52,13 @@ export async function storeHits(
     const result = { resultText: describedReferences(entry.result), isReference: entry.folder !== '' };
     return { id, text: encodeResultMeta({ id, status: 'SUCCESS', dateDone, ...result }) };
   });
-  if (writes.length > 0) await results.store(writes);
+  const expiresSeconds = view.plan.resultExpiry?.seconds;
+  if (writes.length > 0) await results.store(writes.map((write) => ({ ...write, expiresSeconds })));
 }
 
 /** Whether the task could return this result here and now. A condition, for example, cannot read a large value. */
 function fits(run: CachingRun, { at, step }: CachedTask, { result, folder, largeBytes }: CacheEntry): boolean {
-  if (folder === '') return !isLongerThan(result, resultLimitOf(step, run.view.payloadLimits));
+  if (folder === '') return !isLongerThan(result, resultLimitOf(run.view.plan, step.index, run.view.payloadLimits));
   return largeBytes > (valuesAboveOf(run.view, step, run.routeOf(at)) ?? Infinity);
 }
 

@@ -179,13 +179,15 @@ export class GivenEnds {
     const ran = part.filter((each) => this.#hasRun(each));
     const texts = ran.length === 0 ? [] : await this.#ports.results.read(ran.map((each) => this.#encodedIdOf(each)));
     const ends: GivenEnd[] = [];
+    // An end for the app's own store has to last until a pool has copied it.
+    const expiry = this.#appStore.route === undefined ? this.#run.plan.resultExpiry : undefined;
     for (const each of part) {
       const hasRun = ran.includes(each);
       const text = hasRun
         ? await this.#outcomeText(each, texts[ran.indexOf(each)])
         : await this.#textOf(each.id, neverRan.endOf(each));
       if (text === undefined) return undefined;
-      ends.push({ id: each.id, text: copyUnder(each.id, text), replaces: hasRun || this.#round > 0 });
+      ends.push({ id: each.id, text: copyUnder(each.id, text), replaces: hasRun || this.#round > 0, expiry });
     }
     return ends;
   }

@@ -1,5 +1,6 @@
 import { isoOf } from '#core/base/iso-date.ts';
 import { encodeCopyRequest } from '#core/celery/copy-request.ts';
+import { secondsToKeep, type ResultExpiry } from '#core/celery/result-expiry.ts';
 import { encodeResultMeta, mayHaveEnded } from '#core/celery/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { Failure } from '#core/workflow/state/failure.ts';
@@ -20,6 +21,7 @@ export interface GivenEnd {
   readonly text: string;
   /** Whether it replaces a FAILURE or REVOKED that is there. No SUCCESS is ever replaced. */
   readonly replaces: boolean;
+  readonly expiry: ResultExpiry | undefined;
 }
 
 /** Stores ends, and announces them to clients that wait. `isWanted` is asked at the last moment. */
@@ -33,7 +35,14 @@ export async function storeEnds(
     const head = there[index]?.head;
     return (end.replaces || head === undefined || !mayHaveEnded(head)) && isWanted(end, index);
   });
-  await results.store(wanted.map(({ id, text }) => ({ id, text, isForWorkers: true })));
+  await results.store(
+    wanted.map(({ id, text, expiry }) => ({
+      id,
+      text,
+      expiresSeconds: secondsToKeep(text, expiry),
+      isForWorkers: true,
+    })),
+  );
 }
 
 /** Asks a pool to copy these ends into its app's own result store, which the operator cannot reach. */

@@ -68,8 +68,8 @@ export class Sweep {
    * Whether a stored text of this length may be fetched. Beside the result it contains other fields, such as the ids of
    * children.
    */
-  mayFetch(bytes: number): boolean {
-    return bytes <= this.#ports.payloadLimits.resultBytes + limits.besideResultBytes;
+  mayFetch(bytes: number, resultBytes = this.#ports.payloadLimits.resultBytes): boolean {
+    return bytes <= resultBytes + limits.besideResultBytes;
   }
 
   /**
@@ -143,9 +143,9 @@ export class Sweep {
 
   /** A result that is longer than a run may keep is not fetched. The run is only told its length. */
   #isTooLarge({ driver, step, member, attempt, id }: Outstanding, { bytes, head, tail }: ResultGlance): boolean {
-    const most = resultLimitOf(driver.run.plan.steps[step], this.#ports.payloadLimits);
+    const most = resultLimitOf(driver.run.plan, step, this.#ports.payloadLimits);
     if (bytes <= most) return false;
-    const resultBytes = resultBytesOf(bytes, head, tail ?? '') ?? (this.mayFetch(bytes) ? undefined : bytes);
+    const resultBytes = resultBytesOf(bytes, head, tail ?? '') ?? (this.mayFetch(bytes, most) ? undefined : bytes);
     if (resultBytes === undefined || resultBytes <= most) return false;
     // A further round may have begun in the meantime. This attempt is not part of it.
     if (taskIdOf(driver.run.identity, { step, member, attempt }) !== id) return true;

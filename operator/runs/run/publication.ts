@@ -209,10 +209,14 @@ function publishedAs(
   return { publish, prerequisite, givenId };
 }
 
+/** The outbox may lead to RabbitMQ, where all headers share one frame of 128 KiB. Chain and callbacks each get this much. */
+const childrenBytes = { Store: 1024 * 1024, Outbox: 32 * 1024 } as const;
+
 function formFor(view: RunView, step: TaskStep, route: Route): MessageForm {
   const { queue, carriesErrbacks } = route;
   const valuesAbove = valuesAboveOf(view, step, route);
-  return valuesAbove === undefined ? { queue, carriesErrbacks } : { queue, carriesErrbacks, valuesAbove };
+  const mostChildrenBytes = childrenBytes[route.sentBy];
+  return { queue, carriesErrbacks, mostChildrenBytes, ...defined({ valuesAbove }) };
 }
 
 function attempted(

@@ -16,6 +16,7 @@ from kombu.utils.uuid import uuid
 from ..shared_with_operator import ADDED_FIELD, CLEARED_FIELD, FOLLOWS_HEADER, REPLACES_HEADER
 from . import placeholders
 from .added_members import GATHERS_HEADER, has_added, leave_result_to_body
+from .children import add_children
 from .own_ends import drop_own_end, with_own_end_held
 
 
@@ -69,6 +70,7 @@ def _as_step(task: Task, call: Callable[[], Any]) -> Any:
         raise leave_result_to_body(task, value)
     if last is not None and not request.chain:
         _end_replacement(task, last, value)
+    add_children(task)
     return value
 
 

@@ -25,6 +25,26 @@ def echo(value):
     return value
 
 
+@app.task(name='text')
+def text(size):
+    return 'x' * size
+
+
+@app.task(name='length')
+def length(value):
+    return len(value)
+
+
+@app.task(name='log_in', bind=True)
+def log_in(self, *_, password):
+    return [password, self.request.kwargsrepr]
+
+
+@app.task(name='stop', bind=True)
+def stop(self, *_):
+    self.request.chain = None
+
+
 @app.task(name='invert')
 def invert(n):
     return 1 / n
@@ -77,6 +97,22 @@ def ended(result):
     while not result.ready() and time.monotonic() < until:
         time.sleep(0.02)
     return [*before, result.state]
+
+
+def family_of(first, names):
+    """The children of a result and theirs, as they are stored, with a number for each id."""
+
+    def shape(stored):
+        (id, parent), members = stored
+        return [names.setdefault(id, len(names)), parent and shape(parent), members and [*map(shape, members)]]
+
+    def below(result):
+        if hasattr(result, 'results'):
+            return [below(member) for member in result.results]
+        ended(app.AsyncResult(result.id))
+        return [[shape(child.as_tuple()), below(child)] for child in app.AsyncResult(result.id).children]
+
+    return below(first)
 
 
 def show(value):

@@ -1,0 +1,21 @@
+import { statusOf } from './result-meta.ts';
+
+/** A header of the message that carries a canvas. Its value is a text that `decodeResultExpiry` reads. */
+export const resultExpiresHeader = 'arpeggio_result_expires';
+
+/** An app's `result_expires` and `result_failure_expires`. 0: never. */
+export interface ResultExpiry {
+  readonly seconds: number;
+  readonly failureSeconds: number;
+}
+
+/** Reads the two numbers, with a blank between them. Undefined for any other text, also for more than Redis would take. */
+export function decodeResultExpiry(text = ''): ResultExpiry | undefined {
+  const found = /^(\d{1,12}) (\d{1,12})$/.exec(text);
+  return found === null ? undefined : { seconds: Number(found[1]), failureSeconds: Number(found[2]) };
+}
+
+/** How long the app would keep this stored result. */
+export function secondsToKeep(text: string, expiry: ResultExpiry | undefined): number | undefined {
+  return statusOf(text) === 'FAILURE' ? expiry?.failureSeconds : expiry?.seconds;
+}

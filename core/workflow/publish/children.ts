@@ -1,0 +1,91 @@
+import { sentMessageOf, stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
+import { givenIdOf } from './given-id.ts';
+
+/** A result as Celery stores it among `children`: its id and its parent, and the members if it is a group's. */
+type ResultTuple = readonly [readonly [id: string | null, parent: ResultTuple | null], readonly ResultTuple[] | null];
+
+interface Place {
+  readonly plan: Plan;
+  readonly member: number;
+}
+
+/** Python reads parents by recursion. */
+const mostParents = 50;
+
+/**
+ * The results that Celery's worker would note as children when it starts these elements. Undefined if the client gave no
+ * id to one of their tasks. Several callbacks make a group whose id Celery makes up, which is null here.
+ */
+export function childrenOf(plan: Plan, started: readonly number[], member: number): readonly ResultTuple[] | undefined {
+  const place = { plan, member };
+  const steps = started.map((index) => stepAt(plan, index));
+  const [only] = steps;
+  if (only !== undefined && steps.length === 1) return whole([firstOf(only, place)]);
+  const isGroup = ({ kind }: PlanStep): boolean => kind === 'Group';
+  const others = whole(steps.filter((step) => !isGroup(step)).map((step) => resultOf(step, place)));
+  const groups = whole(steps.filter(isGroup).map((step) => resultOf(step, place)));
+  return others && groups && (others.length === 0 ? groups : [...groups, [[null, null], others]]);
+}
+
+/** The result of what is sent first: of a chain its first step, and of a chord its header. */
+function firstOf(step: PlanStep, place: Place): ResultTuple | undefined {
+  if (step.kind === 'Chord') return groupOf(membersOf(step.header, place), null);
+  const [first] = step.kind === 'Chain' ? step.members : [];
+  return first === undefined ? resultOf(step, place) : firstOf(stepAt(place.plan, first), place);
+}
+
+function resultOf(step: PlanStep, place: Place, parent: ResultTuple | null = null): ResultTuple | undefined {
+  const { plan, member } = place;
+  switch (step.kind) {
+    case 'Task': {
+      const id = givenIdOf(plan, { step: step.index, member });
+      return id === undefined ? undefined : [[id, parent], null];
+    }
+    case 'Chain':
+      return lastOf(step.members.slice(-mostParents), place, parent);
+    case 'Group':
+      return groupOf(membersOf(step.members, place), parent);
+    case 'Chord':
+      return resultOf(stepAt(plan, step.body), place, groupOf(membersOf(step.header, place), parent) ?? null);
+    case 'Map': {
+      // Only a wide group that was folded has ids.
+      const [each, length] = [stepAt(plan, step.each), step.over.from === 'Range' ? step.over.stop : 0];
+      const members = Array.from({ length }, (_, at) => ({ step: each, place: { plan, member: at } }));
+      return groupOf(members, parent);
+    }
+  }
+}
+
+function lastOf(steps: readonly number[], place: Place, parent: ResultTuple | null): ResultTuple | undefined {
+  let last = parent;
+  for (const index of steps) last = resultOf(stepAt(place.plan, index), place, last) ?? null;
+  return last ?? undefined;
+}
+
+interface Member {
+  readonly step: PlanStep;
+  readonly place: Place;
+}
+
+function membersOf(steps: readonly number[], place: Place): readonly Member[] {
+  return steps.map((index) => ({ step: stepAt(place.plan, index), place }));
+}
+
+function groupOf(members: readonly Member[], parent: ResultTuple | null): ResultTuple | undefined {
+  const results = whole(members.map(({ step, place }) => resultOf(step, place)));
+  const [first] = members;
+  return results && first && [[groupIdOf(first), parent], results];
+}
+
+/** The last task of a member has the id of the group as a header. */
+function groupIdOf({ step, place }: Member): string | null {
+  const { plan, member } = place;
+  const last = step.kind === 'Chain' ? step.members.at(-1) : step.kind === 'Chord' ? step.body : undefined;
+  if (last !== undefined) return groupIdOf({ step: stepAt(plan, last), place });
+  const text = sentMessageOf(plan, { step: step.index, member })?.headers?.['group'];
+  return text?.startsWith('"') === true ? (JSON.parse(text) as string) : null;
+}
+
+function whole(results: readonly (ResultTuple | undefined)[]): readonly ResultTuple[] | undefined {
+  return results.every((each) => each !== undefined) ? results : undefined;
+}

@@ -1,0 +1,33 @@
+"""Celery notes what a worker starts after a task among its `children`. For a step, the operator says what follows."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from celery import Task
+from kombu.utils.uuid import uuid
+
+from ..shared_with_operator import FOLLOWS_HEADER
+from .placeholders import cleared_of
+
+
+class Child:
+    """Has what a result store asks of a child. A `GroupResult` would subscribe to all its members."""
+
+    def __init__(self, stored: list[Any]) -> None:
+        (given_id, self._parent), self._members = stored
+        self.id = given_id or uuid()
+
+    def as_tuple(self) -> tuple[Any, Any]:
+        return (self.id, self._parent), self._members
+
+
+def add_children(task: Task) -> None:
+    """For a task that has returned. Callbacks come first, as in Celery (`core/workflow/publish/children.ts`)."""
+    follows = task.request.get(FOLLOWS_HEADER) or {}
+    for name in ('callbacks', 'chain'):
+        text = follows.get(f'children_by_{name}')
+        if text and name not in cleared_of(task.request):
+            for stored in json.loads(text):
+                task.add_trail(Child(stored))
