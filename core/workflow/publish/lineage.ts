@@ -107,9 +107,15 @@ const rootIds = new WeakMap<Plan, string | undefined>();
 export function sentRootIdOf(view: View, at: StepMember): string | undefined {
   const { plan } = view;
   if (!rootIds.has(plan)) rootIds.set(plan, rootOfCanvas(plan));
-  const [root, own] = [rootIds.get(plan), sentMessageOf(plan, at)?.rootId];
-  // A worker gives its own root to the tasks that it sends, whatever their options say.
-  return own === undefined || own === root || senderOf(view, at) !== undefined ? root : own;
+  const root = rootIds.get(plan);
+  for (let each = at; ;) {
+    const own = sentMessageOf(plan, each)?.rootId;
+    if (own === undefined || own === root) return root;
+    // A worker gives its own root to the tasks that it sends, whatever their options say.
+    const sender = senderOf(view, each);
+    if (sender === undefined) return own;
+    each = sender;
+  }
 }
 
 function rootOfCanvas(plan: Plan): string | undefined {
