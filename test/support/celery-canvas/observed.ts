@@ -1,0 +1,110 @@
+import { isDeepStrictEqual } from 'node:util';
+import { elementsOf, type Canvas } from './canvas.ts';
+import { defectsIn } from './native-defects.ts';
+import { endOf, isEmptyGroup, isGroup, joinsOf } from './shape.ts';
+
+/** What `Observer` of `observed.py` has found in one run of a canvas. */
+export interface Observed {
+  /** The name of a fact is that of a task, or `canvas`, and a word. A fact of a call has one entry for each call. */
+  readonly facts: Readonly<Record<string, unknown>>;
+  /** What was drawn for each task, and for the call. */
+  readonly traits: Readonly<Record<string, unknown>>;
+  readonly workflow: string | null;
+  readonly mayBeNative: boolean;
+}
+
+/** The package copies these habits of Celery, which a written Workflow does not have. */
+const copiedDefects: ReadonlySet<string> = new Set([
+  'an empty group is left out',
+  'a group of one in a chain is that one',
+  'a callback of a group is called for its first member, without a result',
+  'an errback of a group is called for each member that failed',
+  'the errback of a chord is told of its body, not of the task that failed',
+]);
+
+/** Whether the canvas calls a task, and Celery runs it without a defect that the package mends. */
+export function isComparable(canvas: Canvas): boolean {
+  const hasTask = elementsOf(canvas).some((each) => 'task' in each) && !isEmptyGroup(canvas);
+  return hasTask && defectsIn(canvas).every(({ name }) => copiedDefects.has(name));
+}
+
+interface Fact {
+  readonly canvas: Canvas;
+  readonly task: string;
+  readonly word: string;
+  readonly native: Observed;
+  readonly installed: Observed;
+}
+
+/** The differences that docs/arpeggio-celery.md lists. */
+const named: readonly ((fact: Fact) => boolean)[] = [
+  // Which member of a header ends last is chance, in Celery too.
+  ({ word, task, native, installed }) =>
+    word === 'parent_id' && [native, installed].every((run) => first(run, parentOf(run, task), 'group') === true),
+  ({ word, task, installed }) => word === 'root_id' && followsMember(installed, task),
+  // Celery also sets a group for a chord's body, and for the callbacks of a task that has several.
+  ({ word, task, canvas, installed }) =>
+    ['group', 'group_index'].includes(word) && first(installed, task, 'group') === false && !isMember(canvas, task),
+  // In a chain, Celery drops the priority of a chord's body.
+  ({ word, task, canvas, native, installed }) =>
+    word === 'priority' &&
+    first(native, task, word) === 0 &&
+    first(installed, task, word) === ownPriorityOf(native.traits[task] as readonly string[]) &&
+    isInBody(canvas, task),
+  ({ word }) => ['children', 'argsrepr', 'kwargsrepr'].includes(word),
+];
+
+/** One line for each fact that differs without being named above. */
+export function unnamedDifferences(canvas: Canvas, native: Observed, installed: Observed): readonly string[] {
+  return Object.keys({ ...native.facts, ...installed.facts }).flatMap((key) => {
+    const [task = '', word = ''] = key.split(' ');
+    const isOfCalls = task !== 'canvas' && word !== 'stored';
+    const both = [native.facts[key], installed.facts[key]].map((each) => (isOfCalls ? inAnyOrder(each) : each));
+    if (isDeepStrictEqual(both[0], both[1])) return [];
+    if (named.some((holds) => holds({ canvas, task, word, native, installed }))) return [];
+    const [theirs, ours] = both.map((each) => JSON.stringify(each));
+    const traits = JSON.stringify([native.traits[task], native.traits['call']]);
+    return [`${key} is ${ours}, and natively ${theirs}; drawn: ${traits}`];
+  });
+}
+
+/** The callback of a group runs once for each member, in an order that is chance. */
+function inAnyOrder(fact: unknown): unknown {
+  if (!Array.isArray(fact)) return fact;
+  return fact.toSorted((one, other) => JSON.stringify(one).localeCompare(JSON.stringify(other)));
+}
+
+function first({ facts }: Observed, task: unknown, word: string): unknown {
+  return (facts[`${String(task)} ${word}`] as readonly unknown[] | undefined)?.[0];
+}
+
+function parentOf(run: Observed, task: unknown): unknown {
+  return first(run, task, 'parent_id');
+}
+
+function followsMember(run: Observed, task: unknown): boolean {
+  const parent = parentOf(run, task);
+  return typeof parent === 'string' && (first(run, parent, 'group') === true || followsMember(run, parent));
+}
+
+/** As `OF_SIGNATURE` and `CLASSES` of `observed.py` set it. */
+function ownPriorityOf(traits: readonly string[]): number {
+  if (traits.includes('priority')) return 6;
+  return traits.includes('declared') ? 3 : 0;
+}
+
+function isNamed(element: Canvas, task: string): boolean {
+  return 'task' in element && element.kwargs.at === task;
+}
+
+/** Whether the task gives the result of one of several members. */
+function isMember(canvas: Canvas, task: string): boolean {
+  return elementsOf(canvas)
+    .map((each) => (isGroup(each) ? each.group : 'chord' in each ? each.chord.header : []))
+    .some((members) => members.length > 1 && members.some((each) => isNamed(endOf(each), task)));
+}
+
+function isInBody(canvas: Canvas, task: string): boolean {
+  const bodies = elementsOf(canvas).flatMap((each) => joinsOf(each).map(({ body }) => body));
+  return bodies.flatMap(elementsOf).some((each) => isNamed(each, task));
+}
