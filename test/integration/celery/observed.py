@@ -13,7 +13,7 @@ from celery import Celery, Task, chain, chord, current_task, group, signals
 from celery.result import GroupResult, result_from_tuple
 
 EXPIRES = 7200
-LARGE = 10_000
+LARGE = 2_500_000
 
 app = Celery('observed')
 app.conf.result_expires = EXPIRES
