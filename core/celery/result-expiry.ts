@@ -19,3 +19,9 @@ export function decodeResultExpiry(text = ''): ResultExpiry | undefined {
 export function secondsToKeep(text: string, expiry: ResultExpiry | undefined): number | undefined {
   return statusOf(text) === 'FAILURE' ? expiry?.failureSeconds : expiry?.seconds;
 }
+
+/** The same for the end of a run itself. The app does not know that id and cannot forget it, so it never stays for ever. */
+export function secondsToKeepOwn(text: string, expiry: ResultExpiry | undefined): number | undefined {
+  const seconds = secondsToKeep(text, expiry);
+  return seconds === 0 ? undefined : seconds;
+}

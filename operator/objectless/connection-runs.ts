@@ -202,7 +202,7 @@ export class ConnectionRuns {
     for (const workflow of left.size === 0 ? [] : workflows.list()) left.delete(runUidOf(workflow));
     for (const uid of left.size === 0 ? [] : await store.uids()) left.delete(uid);
     for (const workflow of left.size === 0 ? [] : await workflows.listAfresh()) left.delete(runUidOf(workflow));
-    for (const uid of left) await store.removeApart(uid);
+    await Promise.all([...left].map((uid) => store.removeApart(uid)));
   }
 }
 

@@ -20,7 +20,7 @@ COMPUTING = frozenset((
     're', 'sre', 'json', 'orjson', 'ujson', 'pickle', 'struct', 'codecs', 'binascii', 'zlib', 'unicodedata', 'decimal',
     'hashlib', 'md5', 'sha1', 'sha2', 'sha256', 'blake2', 'random', 'uuid', 'bisect', 'heapq', 'pydantic_core',
 ))  # fmt: skip
-ONLY_ASKING = frozenset(('getpid', 'gethostname', 'urandom', 'fspath', 'getcwd', 'uname'))
+ONLY_ASKING = frozenset(('getpid', 'gethostname', 'urandom', 'fspath', 'getcwd', 'uname', '_path_normpath'))
 STARTING_THREADS = frozenset(('start_new_thread', 'start_joinable_thread'))
 # These are stopped at their door. Stopped halfway, they would drop a connection or spoil the caller's transaction.
 CLIENTS = (
@@ -28,11 +28,14 @@ CLIENTS = (
     'django.db.models.query.', 'django.db.models.deletion.', 'django.db.backends.utils.', 'django.core.cache.backends.',
     'sqlalchemy.orm.session.', 'sqlalchemy.engine.base.', 'psycopg.', 'pymysql.', 'pymongo.', 'queue.', 'concurrent.',
 )  # fmt: skip
-# A line in a log, a span and an import change nothing for a task.
+# A line in a log, a span, an import and a time zone that is loaded change nothing for a task.
 ONLOOKERS = (
     'logging.', 'warnings.', 'importlib.', '_frozen_importlib', 'weakref.', 'structlog.', 'loguru.', 'opentelemetry.',
     'sentry_sdk.', 'ddtrace.', 'newrelic.', 'elasticapm.', 'prometheus_client.', 'statsd.', 'datadog.',
+    'zoneinfo.', 'pytz.', 'dateutil.tz.', 'tzlocal.',
 )  # fmt: skip
+# A hook that catches everything and tries again for ever must not hang.
+MOST_STOPS = 100
 OWN = ('celery.', 'arpeggio_celery.', 'arpeggio_launcher.')
 
 
@@ -58,12 +61,12 @@ class Effects:
         self.require_none_known(hook)
         if sys.getprofile() is not None:
             raise UnsupportedCanvas(f'{hook} cannot be watched for effects while a profiler runs')
-        watch = _Watch(sys._getframe(), modules)
+        watch, tracer = _Watch(sys._getframe(), modules), sys.gettrace()
         try:
             sys.setprofile(watch.see)
             return action()
         finally:
-            sys.setprofile(None)
+            watch.end(tracer)
             # Also if the hook has caught `Stopped`, or has raised something else for it.
             if watch.effect:
                 self._found[hook] = f'{hook} may have an effect that must wait until its step is due ({watch.effect})'
@@ -74,21 +77,54 @@ class _Watch:
     def __init__(self, start: FrameType, modules: Collection[str]) -> None:
         self._start = start
         self._modules = modules
+        self._stops = 0
         self.effect: str | None = None
 
     def see(self, frame: FrameType, event: str, function: Any) -> None:
         effect = self._of_python(frame) if event == 'call' else _of_compiled(function) if event == 'c_call' else None
         if effect and self._is_of_hook(frame):
-            self.effect = effect
+            self.effect = self.effect or effect
+            self._watch_again_after_stop(frame)
             raise Stopped
+
+    def end(self, tracer: Any) -> None:
+        """`tracer` is the trace function that the thread had before, such as that of a debugger."""
+        self._stops = MOST_STOPS
+        sys.setprofile(None)
+        if self.effect:
+            sys.settrace(tracer)
+
+    def _watch_again_after_stop(self, innermost: FrameType) -> None:
+        """Python removes a profile function that raises, and the hook may go on in `except:` or `finally:`."""
+        self._stops += 1
+        frame: FrameType | None = innermost
+        while frame is not None and frame is not self._start:
+            frame.f_trace = self._on_exception
+            frame = frame.f_back
+        sys.settrace(lambda *_: None)  # Without one, the frames' own functions are not called.
+
+    def _on_exception(self, _frame: FrameType, event: str, _value: Any) -> Any:
+        if event == 'exception' and self._stops < MOST_STOPS:
+            sys.setprofile(self.see)
+        return self._on_exception
 
     def _of_python(self, frame: FrameType) -> str | None:
         module = _module_of(frame)
         if f'{module}.'.startswith(CLIENTS):
             return f'it uses {module}'
-        if module in self._modules and writes_shared_state(frame.f_code):
+        if module in self._modules and writes_shared_state(frame.f_code, self._outliving_in(frame)):
             return f'{frame.f_code.co_name} of {module} changes an object that outlives the call'
         return None
+
+    def _outliving_in(self, frame: FrameType) -> tuple[str, ...]:
+        """The free variables of a frame, without those that are locals of a function that runs in this hook."""
+        code, names, outer = frame.f_code, frame.f_code.co_freevars, frame.f_back
+        while names and outer is not None and outer is not self._start:
+            if any(each is code for each in outer.f_code.co_consts):
+                code = outer.f_code
+                names = tuple(name for name in names if name in code.co_freevars)
+            outer = outer.f_back
+        return names
 
     def _is_of_hook(self, innermost: FrameType) -> bool:
         """The thread also runs finalizers, and other greenlets. A tracer may stand around a hook as well as in it."""

@@ -140,10 +140,10 @@ for seconds in (600, 0):
     skipped, refused = (invert.s(0) | echo.s())(), (echo.s(1) | echo.s()).apply_async(arpeggio={'dead_line': 5})
     run = app.AsyncResult(arpeggio_celery.workflow_name(skipped)[len('canvas-'):])
     found.append([lives(each) for each in (skipped, refused, run)])
-show([[400 < each <= 600 for each in found[0]], found[1]])`);
+show([[400 < each <= 600 for each in found[0]], [each if each < 0 else 'a day' for each in found[1]]])`);
     expect(shown).toEqual([
       [true, true, true],
-      [-1, -1, -1],
+      [-1, -1, 'a day'],
     ]);
   });
 

@@ -1,6 +1,6 @@
 import { limits } from '#core/base/limits.ts';
 import { withEndNumber } from '#core/celery/end-number.ts';
-import { secondsToKeep } from '#core/celery/result-expiry.ts';
+import { secondsToKeepOwn } from '#core/celery/result-expiry.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import { endText, progressText } from '#core/from-celery/canvas-state.ts';
 import { isObjectless } from '#core/resources/objectless-run.ts';
@@ -97,7 +97,7 @@ export class CanvasResultController implements Controller {
     const isDoubtful = (this.#doubtfulUntilMs.get(key) ?? 0) > this.#deps.nowMs();
     const [stored] = isDoubtful ? await results.read([id]) : [this.#told.get(key)];
     const keepsEndsFrom = firstEndToKeep(workflow, isDoubtful);
-    const expiresSeconds = isLive(workflow) ? undefined : secondsToKeep(text, resultExpiryOf(workflow));
+    const expiresSeconds = isLive(workflow) ? undefined : secondsToKeepOwn(text, resultExpiryOf(workflow));
     if (stored !== text) await results.store([{ id, text, isForWorkers: true, keepsEndsFrom, expiresSeconds }]);
     this.#told.set(key, text);
     return isDoubtful ? { requeueAfterMs: lookAgainMs } : undefined;
@@ -124,7 +124,7 @@ export class CanvasResultController implements Controller {
     const { status = {} } = workflow;
     if (isLive(workflow)) return progressText(taskId, { status, total: status.total ?? this.#totalOf(workflow) });
     const ageMs = this.#deps.nowMs() - Date.parse(status.finishedAt ?? '');
-    if (ageMs > Math.min(Math.max(keptMsOf(workflow), leastKeptMs), mostKeptMs)) return undefined;
+    if (ageMs > toldWithinMs(workflow)) return undefined;
     const stored = await this.#resultOf(workflow);
     const end = endText(taskId, { status, stored });
     const text = statusOf(end) === 'SUCCESS' ? end : withEndNumber(end, endNumberFor(workflow));
@@ -149,6 +149,12 @@ export class CanvasResultController implements Controller {
     const [glance] = state === 'Failed' ? await ports.results.glance([resultTaskId]) : [];
     return (glance?.bytes ?? 0) > limits.messageBytes ? undefined : (await ports.results.read([resultTaskId]))[0];
   }
+}
+
+/** An older end is not told. Without a run, nobody else gives the ids of the tasks an end. */
+function toldWithinMs(workflow: Workflow): number {
+  if (workflow.status?.resultTaskId === undefined) return mostKeptMs;
+  return Math.min(Math.max(keptMsOf(workflow), leastKeptMs), mostKeptMs);
 }
 
 /** For this long all results of a run are in the store. */

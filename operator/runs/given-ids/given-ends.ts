@@ -23,7 +23,7 @@ import type { RunPorts } from '../ports/run-ports.ts';
 import type { Supplies } from '../run/supplies.ts';
 import { AppStore } from './app-store.ts';
 import type { GivenIds, HoldingRun } from './given-ids.ts';
-import { endsPerCall, failureText, requestCopies, storeEnds, type GivenEnd } from './store-ends.ts';
+import { endsPerCall, failureText, partsThatFit, requestCopies, storeEnds, type GivenEnd } from './store-ends.ts';
 
 type EndingRun = HoldingRun & {
   readonly plan: Plan;
@@ -91,8 +91,9 @@ export class GivenEnds {
     }
     this.#round = identity.round;
     const neverRan = new NeverRanEnds(view, (at) => givenIdOf(view.plan, at) ?? this.#encodedIdOf(at));
+    const readFor = (each: Ended): string | undefined => (this.#hasRun(each) ? this.#encodedIdOf(each) : undefined);
     try {
-      for (const part of this.#parts()) {
+      for await (const part of partsThatFit(this.#parts(), readFor, this.#ports.results)) {
         const ends = await this.#endsOf(part, neverRan);
         if (ends === undefined) return false;
         await storeEnds(ends, this.#ports.results, (_, at) => this.#isFree(part[at]));

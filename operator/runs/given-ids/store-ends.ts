@@ -1,10 +1,12 @@
 import { isoOf } from '#core/base/iso-date.ts';
+import { limits } from '#core/base/limits.ts';
 import { encodeCopyRequest } from '#core/celery/copy-request.ts';
 import { secondsToKeep, type ResultExpiry } from '#core/celery/result-expiry.ts';
 import { encodeResultMeta, mayHaveEnded } from '#core/celery/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { Failure } from '#core/workflow/state/failure.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
+import { partsByBytes } from '../memory/parts-by-bytes.ts';
 import type { RunBroker, RunPorts } from '../ports/run-ports.ts';
 
 /** How many ends go into one call of the store, and into one request to a pool. */
@@ -22,6 +24,19 @@ export interface GivenEnd {
   /** Whether it replaces a FAILURE or REVOKED that is there. No SUCCESS is ever replaced. */
   readonly replaces: boolean;
   readonly expiry: ResultExpiry | undefined;
+}
+
+/** Divides parts further, so that the results that are read for one fit into the memory. `readFor` names such a result. */
+export async function* partsThatFit<T>(
+  parts: readonly (readonly T[])[],
+  readFor: (each: T) => string | undefined,
+  results: Pick<ResultStore, 'glance'>,
+): AsyncGenerator<readonly T[], void> {
+  for (const part of parts) {
+    const ids = part.flatMap((each) => readFor(each) ?? []);
+    const glances = ids.length > 1 ? await results.glance(ids) : [];
+    yield* partsByBytes(part, (each) => glances[ids.indexOf(readFor(each) ?? '')]?.bytes ?? 0, limits.fetchedBytes);
+  }
 }
 
 /** Stores ends, and announces them to clients that wait. `isWanted` is asked at the last moment. */

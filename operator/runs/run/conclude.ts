@@ -2,7 +2,7 @@ import { limits } from '#core/base/limits.ts';
 import { wayToRaise } from '#core/base/payload-limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { secondsToKeep } from '#core/celery/result-expiry.ts';
+import { secondsToKeepOwn } from '#core/celery/result-expiry.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import { failedWithin, failureAt } from '#core/workflow/evaluate/failed-member.ts';
 import { engineFailure, type Failure } from '#core/workflow/state/failure.ts';
@@ -46,7 +46,7 @@ async function storeOutcome(
   if (typeof value === 'string' && !run.supplies.work.covers(value.length)) return 'Waits';
   const id = rootIdOf(run.identity);
   const text = outcomeText(run, { id, value }, new Date(clock.nowMs()).toISOString());
-  await results.store([{ id, text, expiresSeconds: secondsToKeep(text, run.plan.resultExpiry) }]);
+  await results.store([{ id, text, expiresSeconds: secondsToKeepOwn(text, run.plan.resultExpiry) }]);
   return 'Stored';
 }
 
