@@ -91,7 +91,7 @@ const withNotes: readonly SettingVerdict[] = [
   ),
   works(
     'result_expires result_failure_expires',
-    'For what workers store. What the operator stores, such as the end of a sent canvas, [stays a day](limits.md#how-long-things-are-kept).',
+    'For what workers store, and for canvases from `arpeggio_celery`. What else the operator stores [stays a day](limits.md#how-long-things-are-kept).',
   ),
   works(
     'worker_enable_remote_control control_exchange',
