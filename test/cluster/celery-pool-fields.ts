@@ -26,7 +26,7 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
 
   test('a Celery pool gives each process one GPU, replaces it after a task, and takes tasks in advance', async () => {
     const spec = { concurrency: 2, prefetch: 3, accelerator: { count: 2, perTask: 1 } };
-    const livenessProbe = { exec: { command: ['touch', '/tmp/probed'] }, timeoutSeconds: 60 };
+    const livenessProbe = { exec: { command: ['mkdir', '-p', '/tmp/probed'] }, timeoutSeconds: 60 };
     await lab.apply(queueOf('devices'), celeryPoolOf('devices', { maxTasksPerChild: 1 }, { ...spec, livenessProbe }));
     const chain = [{ map: { task: 'look', range: 4 } }, { task: 'prefetched' }];
     const status = await lab.run('devices', { chain, defaultQueue: 'devices' });
