@@ -93,13 +93,14 @@ async function totalsOf(contenders: readonly Contender[], redisUrl: string, opti
   return costs.map(({ worker, main, redis }) => ({ main, all: worker.map((each, at) => each + (redis[at] ?? 0)) }));
 }
 
-/** The product has no such switch, so the calls are cut out of the text. */
+/** The product has no such switch, so the two methods that write notes are made to return at once. */
 function launcherWithoutRecord(): Launcher {
-  const [sources, path] = [pythonSources(), 'arpeggio_launcher/celery_replacements.py'];
+  const [sources, path] = [pythonSources(), 'arpeggio_launcher/attempts/observer.py'];
   let text = sources[path] ?? '';
-  for (const call of ['    yield from _for_the_record_of_attempts(parts)\n', ', parts.attempts.note_return']) {
-    if (!text.includes(call)) throw new Error(`${path} no longer has ${call}`);
-    text = text.replace(call, '');
+  for (const method of ['note_start', 'note_end']) {
+    const head = new RegExp(`^ {4}def ${method}\\(.*:\n`, 'm');
+    if (!head.test(text)) throw new Error(`${path} no longer has ${method}`);
+    text = text.replace(head, '$&        return\n');
   }
   return packLauncher({ ...sources, [path]: text });
 }
