@@ -57,6 +57,7 @@ suspectsSuite('in Redis, taken by the launcher', () =>
 
 describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtime) => {
   const other = runtime === 'Celery' ? 'TypeScript' : 'Celery';
+  const unanswered = runtime === 'Celery' ? /closed|reset/i : 'the broker did not answer';
 
   async function lab(queues = ['q']) {
     const client = redis.client();
@@ -156,13 +157,16 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
   });
 
   test('gets again, in order, what an answer had that was lost', async () => {
-    const { client, link, send, worker } = await lab();
-    await send('first', 'second', 'third');
+    const { client, link, worker } = await lab();
+    const texts = [message('first'), 'no "json"', message('last')];
+    await client.lpush('q', ...texts);
     const answer = link.hold('answer', (data) => data.includes('first'));
     const lost = worker.claim(2);
-    (await answer).cut();
-    await expect(lost).rejects.toThrow(/did not answer|closed|reset/i);
-    expect(idsOf(await claimAgain(worker, 3))).toEqual(['first', 'second', 'third']);
+    const held = await answer;
+    expect(await client.hlen(worker.book)).toBe(2);
+    held.cut();
+    await expect(lost).rejects.toThrow(unanswered);
+    expect((await claimAgain(worker, 3)).map(({ text }) => text)).toEqual(texts);
     expect(await client.hlen(worker.book)).toBe(3);
   });
 
@@ -171,7 +175,7 @@ describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtim
     const request = link.hold('request', (data) => data.includes('"atWork"'));
     const lost = worker.claim(2);
     (await request).cut();
-    await expect(lost).rejects.toThrow(/did not answer|closed|reset/i);
+    await expect(lost).rejects.toThrow(unanswered);
     await send('first');
     await claimAgain(worker, 1);
     await send('second');
