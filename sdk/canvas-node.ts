@@ -34,9 +34,13 @@ export function encodeArguments(args: readonly unknown[]): readonly JsonText[] {
 }
 
 /** Throws `EncodeError`. */
-export function encodeNamed(values: object): ReadonlyMap<string, JsonText> {
-  const given = Object.entries(values).filter(([, value]) => value !== undefined);
-  return new Map(given.map(([name, value]) => [name, encodeValue(value)]));
+export function encodeNamed(values: object): Map<string, JsonText> {
+  const texts = new Map<string, JsonText>();
+  for (const name of Object.keys(values)) {
+    const value: unknown = Reflect.get(values, name);
+    if (value !== undefined) texts.set(name, encodeValue(value));
+  }
+  return texts;
 }
 
 /** Whether this is one call of one task, without callbacks. */
@@ -56,7 +60,8 @@ export function wirePriority(priority: number | undefined, servesHighestFirst: b
 }
 
 /** The node as Celery serialises a signature, which is what `arpeggio.run` reads. */
-export function signatureText({ name, dependsOn, ...node }: CanvasNode, servesHighestFirst: boolean): JsonText {
+export function signatureText(node: CanvasNode, servesHighestFirst: boolean): JsonText {
+  const { name, dependsOn } = node;
   const element = unnamedText(node, servesHighestFirst);
   if (name === undefined && dependsOn === undefined && !hasBounds(node)) return element;
   const kwargs = new Map([...encodeNamed({ name, dependsOn }), ['element', element]]);
@@ -71,25 +76,23 @@ function unnamedText(node: CanvasNode, servesHighestFirst: boolean): JsonText {
   const { task, parts, args, kwargs, immutable, link, linkError } = node;
   const textOf = (part: CanvasNode | readonly CanvasNode[]): JsonText =>
     'task' in part ? signatureText(part, servesHighestFirst) : arrayOf(part.map(textOf));
-  const inner = Object.entries(parts ?? {}).map(([name, part]) => [name, textOf(part)] as const);
-  const options = new Map(optionTexts(node.options, servesHighestFirst));
+  const named = new Map(kwargs);
+  for (const [name, part] of Object.entries(parts ?? {})) named.set(name, textOf(part));
+  const options = optionTexts(node.options, servesHighestFirst);
   if (link.length > 0) options.set('link', textOf(link));
   if (linkError.length > 0) options.set('link_error', textOf(linkError));
-  const fields = new Map([
-    ['task', stringifyJson(task)],
-    ['args', arrayOf(args)],
-    ['kwargs', objectOf(new Map([...kwargs, ...inner]))],
-    ['options', objectOf(options)],
-  ]);
-  if (immutable) fields.set('immutable', stringifyJson(true));
-  if (parts !== undefined) fields.set('subtask_type', stringifyJson(task.replace('celery.', '')));
-  return objectOf(fields);
+  const kind = parts === undefined ? '' : `,"subtask_type":${stringifyJson(task.replace('celery.', ''))}`;
+  const call = `"task":${stringifyJson(task)},"args":${arrayOf(args)},"kwargs":${objectOf(named)}`;
+  return `{${call},"options":${objectOf(options)}${immutable ? ',"immutable":true' : ''}${kind}}` as JsonText;
 }
 
-function optionTexts(options: CallOptions, servesHighestFirst: boolean): ReadonlyMap<string, JsonText> {
+function optionTexts(options: CallOptions, servesHighestFirst: boolean): Map<string, JsonText> {
   const { queue, priority, countdown, eta, expires, headers } = options;
   return encodeNamed({
-    ...{ queue, countdown, headers, eta: eta?.toISOString() },
+    queue,
+    countdown,
+    headers,
+    eta: eta?.toISOString(),
     priority: priority === undefined ? undefined : wirePriority(priority, servesHighestFirst),
     expires: expires instanceof Date ? expires.toISOString() : expires,
     time_limit: options.timeLimit,

@@ -38,7 +38,10 @@ export interface Reading {
 /** An error with `retryable` set to true says that the server may answer the next time. */
 export interface Results {
   read(id: string): Promise<Reading>;
-  /** Calls `changed` when a new look may be worth it. Calls may be missing. Returns a function that stops them. */
+  /**
+   * Calls `changed` when a new look may be worth it, also once the listening has begun. Calls may be missing. Returns a
+   * function that stops them.
+   */
   listen(id: string, changed: () => void): () => void;
   revoke(id: string, terminate: boolean): Promise<void>;
   forget(id: string): Promise<void>;

@@ -32,8 +32,7 @@ export async function waitForEnd(id: string, waiting: Waiting): Promise<Reading>
 async function lookUntilEnd(id: string, { results, signal, onReading, onError }: Waiting): Promise<Reading> {
   let changed = Promise.withResolvers<undefined>();
   const wake = (): void => changed.resolve(undefined);
-  const stop = (await results()).listen(id, wake);
-  signal.addEventListener('abort', wake);
+  let stop: (() => void) | undefined;
   try {
     for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(pauseMs * 2, longestPauseMs)) {
       signal.throwIfAborted();
@@ -45,14 +44,27 @@ async function lookUntilEnd(id: string, { results, signal, onReading, onError }:
       });
       if (reading !== undefined && isLast(reading)) return reading;
       if (reading !== undefined && !signal.aborted) onReading(reading);
+      // Listening costs more than a look, and a result that is there needs none.
+      stop ??= await listen(id, { results, signal }, wake);
       const timer = setTimeout(wake, pauseMs);
       await changed.promise;
       clearTimeout(timer);
     }
   } finally {
+    stop?.();
+  }
+}
+
+/** Returns a function that stops the calls of `wake`. */
+async function listen(id: string, { results, signal }: Pick<Waiting, 'results' | 'signal'>, wake: () => void) {
+  const transport = await results();
+  signal.throwIfAborted();
+  const stop = transport.listen(id, wake);
+  signal.addEventListener('abort', wake);
+  return (): void => {
     signal.removeEventListener('abort', wake);
     stop();
-  }
+  };
 }
 
 function isLast({ state, unavailable }: Reading): boolean {

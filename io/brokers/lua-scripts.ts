@@ -31,3 +31,7 @@ export const readDepthsLua: string =
 /** io/brokers/redis/ring.lua */
 export const ringLua: string =
   "\nlocal function ring(bell)\n  redis.call('LPUSH', bell, '1')\n  redis.call('LTRIM', bell, 0, 64 - 1)\nend\n";
+
+/** io/brokers/redis/send-from-client.lua */
+export const sendFromClientLua: string =
+  "\nlocal function ring(bell)\n  redis.call('LPUSH', bell, '1')\n  redis.call('LTRIM', bell, 0, 64 - 1)\nend\nlocal queue, list, bell, rules = unpack(ARGV, 1, 4)\nif rules ~= '' and string.match(redis.call('HGET', rules, queue) or '', '^%S+ %S+ %S+ %S+ (%S+)') ~= '1' then\n  return 0\nend\nredis.call('LLEN', bell)\nredis.call('LPUSH', list, unpack(ARGV, 5))\nring(bell)\nreturn 1\n";

@@ -20,6 +20,7 @@ const shared: Readonly<Record<string, string>> = {
 const ofTypeScript: Readonly<Record<string, string>> = {
   readDepths: 'io/brokers/redis/depths/read-depths.lua',
   ring: 'io/brokers/redis/ring.lua',
+  sendFromClient: 'io/brokers/redis/send-from-client.lua',
 };
 
 /** A script may use these names: their values are put in. */

@@ -2,16 +2,16 @@ import { revokeRequest } from '#core/celery/control-message.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { parseConnection, type Connection } from '#core/connection/connection.ts';
-import { takesCanvases } from '#core/traffic/traffic-rules.ts';
-import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { BrokerOptions } from '../client-options.ts';
 import { readingOf } from '../stored-reading.ts';
 import type { Reading, Sending, Transport } from '../transport.ts';
-import { messageOf, type ClientMessage } from './client-message.ts';
+import { messageOf } from './client-message.ts';
 import { ClientRedis } from './client-redis.ts';
+import { JoinedCalls } from './joined-calls.ts';
 import { RabbitSender } from './rabbit-sender.ts';
+import { RedisSender } from './redis-sender.ts';
 import { ResultNotices } from './result-notices.ts';
 
 /** Throws `TypeError` for options that are no connection. */
@@ -26,7 +26,8 @@ export function openBroker({ canvasQueue = 'workflows', ...keys }: BrokerOptions
 
 /** Sends and reads as a Celery client does. */
 class BrokerTransport implements Transport {
-  readonly #connection: Connection;
+  /** Before the id in the key of a result, and in its channel. */
+  readonly #resultPrefix: string;
   readonly #canvasQueue: string;
   /** With RabbitMQ, this is the Redis that keeps its books. */
   readonly #brokerRedis: ClientRedis;
@@ -35,11 +36,13 @@ class BrokerTransport implements Transport {
   readonly #store: RedisResultStore;
   readonly #notices: ResultNotices;
   readonly #rabbit: RabbitSender | undefined;
+  readonly #sender: RabbitSender | RedisSender;
+  readonly #reads = new JoinedCalls((ids) => this.#resultsRedis.explained(this.#store.read(ids)));
 
   constructor(connection: Connection, canvasQueue: string) {
     const { broker, results, amqp, ca, keyPrefix, resultKeyPrefix: prefix, priorityLists: told } = connection;
     const openSubscriber = () => new ClientRedis(results, ca).client;
-    this.#connection = connection;
+    this.#resultPrefix = resultPlaces(prefix)[0] + resultKeyPrefix;
     this.#canvasQueue = canvasQueue;
     this.#resultsRedis = new ClientRedis(results, ca);
     this.#brokerRedis = amqp === undefined ? new ClientRedis(broker, ca) : this.#resultsRedis;
@@ -47,13 +50,13 @@ class BrokerTransport implements Transport {
     this.#store = new RedisResultStore({ client: this.#resultsRedis.client, openSubscriber, prefix });
     this.#notices = new ResultNotices(openSubscriber);
     this.#rabbit = amqp && new RabbitSender(amqp, ca);
+    this.#sender = this.#rabbit ?? new RedisSender(this.#brokerRedis, connection);
   }
 
   async send(sending: Sending): Promise<void> {
     const facts = { canvasQueue: this.#canvasQueue, servesHighestFirst: this.#rabbit !== undefined, nowMs: Date.now() };
     const message = messageOf(sending, facts);
-    const isTaken = await (this.#rabbit?.publish(message) ?? this.#brokerRedis.explained(this.#push(message)));
-    if (isTaken) return;
+    if (await this.#sender.publish(message)) return;
     throw new Error(
       message.isForOperator
         ? `no TaskQueue takes canvases from the queue ${message.queue} of this broker; create one with canvases: {}, or correct canvasQueue. Only a single task with the option queue needs none`
@@ -62,13 +65,12 @@ class BrokerTransport implements Transport {
   }
 
   async read(id: string): Promise<Reading> {
-    const [text] = await this.#resultsRedis.explained(this.#store.read([id]));
-    return readingOf(text);
+    const { answer, at } = this.#reads.add(id);
+    return readingOf((await answer)[at]);
   }
 
   listen(id: string, changed: () => void): () => void {
-    const [place] = resultPlaces(this.#connection.resultKeyPrefix);
-    return this.#notices.listen(place + resultKeyPrefix + id, changed);
+    return this.#notices.listen(this.#resultPrefix + id, changed);
   }
 
   /** The id is also marked in Redis, because a pool at zero has no worker that could hear the request. */
@@ -78,6 +80,7 @@ class BrokerTransport implements Transport {
   }
 
   forget(id: string): Promise<void> {
+    this.#reads.flush();
     return this.#resultsRedis.explained(this.#store.forget([id]));
   }
 
@@ -87,18 +90,10 @@ class BrokerTransport implements Transport {
   }
 
   async close(): Promise<void> {
+    this.#reads.flush();
     this.#notices.close();
     this.#brokerRedis.client.disconnect();
     this.#resultsRedis.client.disconnect();
     await this.#rabbit?.close();
-  }
-
-  /** A canvas in a queue that the operator does not read would stay `PENDING` for ever, so it is not sent. */
-  async #push(message: ClientMessage): Promise<boolean> {
-    const { traffic } = new BrokerKeys(this.#connection.keyPrefix);
-    if (message.isForOperator && !takesCanvases((await this.#brokerRedis.client.hget(traffic, message.queue)) ?? ''))
-      return false;
-    await this.#broker.publish([message]);
-    return true;
   }
 }

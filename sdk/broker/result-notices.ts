@@ -1,9 +1,12 @@
 import type { Redis } from 'ioredis';
+import { JoinedCalls } from './joined-calls.ts';
 
 /** Hears when results are stored, over one connection for any number of ids. */
 export class ResultNotices {
   readonly #open: () => Redis;
   readonly #listeners = new Map<string, Set<() => void>>();
+  /** The channels that have got or lost listeners. */
+  readonly #changes = new JoinedCalls((channels) => this.#follow(channels));
   #subscriber: Redis | undefined;
 
   constructor(open: () => Redis) {
@@ -12,15 +15,15 @@ export class ResultNotices {
 
   /** The channel of a result has the name of its key. Returns a function that stops the calls. */
   listen(channel: string, changed: () => void): () => void {
-    const subscriber = (this.#subscriber ??= this.#openSubscriber());
+    this.#subscriber ??= this.#openSubscriber();
     const listeners = this.#listeners.get(channel) ?? new Set();
     this.#listeners.set(channel, listeners.add(changed));
-    if (listeners.size === 1 && subscriber.status === 'ready') this.#subscribe(subscriber, channel);
+    this.#changes.add(channel);
     return () => {
       listeners.delete(changed);
       if (listeners.size > 0) return;
       this.#listeners.delete(channel);
-      if (subscriber.status === 'ready') subscriber.unsubscribe(channel).catch(() => undefined);
+      this.#changes.add(channel);
     };
   }
 
@@ -33,17 +36,24 @@ export class ResultNotices {
     const subscriber = this.#open();
     subscriber.on('messageBuffer', (channel: Buffer) => this.#tell(channel.toString()));
     subscriber.on('ready', () => {
-      for (const channel of this.#listeners.keys()) this.#subscribe(subscriber, channel);
+      for (const channel of this.#listeners.keys()) this.#changes.add(channel);
     });
     return subscriber;
   }
 
-  /** A result may be stored just before the subscription holds. Without a subscription, listeners look by themselves. */
-  #subscribe(subscriber: Redis, channel: string): void {
-    subscriber.subscribe(channel).then(
-      () => this.#tell(channel),
-      () => undefined,
-    );
+  /**
+   * A result may be stored just before the subscription holds, so listeners are told then. Without a subscription, they
+   * look by themselves.
+   */
+  async #follow(channels: readonly string[]): Promise<void> {
+    const subscriber = this.#subscriber;
+    if (subscriber?.status !== 'ready') return;
+    const wanted = channels.filter((channel) => this.#listeners.has(channel));
+    const left = channels.filter((channel) => !this.#listeners.has(channel));
+    if (left.length > 0) subscriber.unsubscribe(...left).catch(() => undefined);
+    if (wanted.length === 0) return;
+    await subscriber.subscribe(...wanted).catch(() => undefined);
+    for (const channel of wanted) this.#tell(channel);
   }
 
   #tell(channel: string): void {

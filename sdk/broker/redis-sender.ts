@@ -1,0 +1,44 @@
+import type { Connection } from '#core/connection/connection.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { sendFromClientLua } from '#io/brokers/lua-scripts.ts';
+import { answered } from '#io/brokers/redis/answered.ts';
+import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
+import { redisScript } from '#io/redis/redis-script.ts';
+import type { ClientMessage } from './client-message.ts';
+import type { ClientRedis } from './client-redis.ts';
+import { JoinedCalls } from './joined-calls.ts';
+
+const sendFromClient = redisScript(sendFromClientLua);
+
+/** Redis as a client sends to it. Each list has calls of its own, so that a refusal concerns no other queue. */
+export class RedisSender {
+  readonly #redis: ClientRedis;
+  readonly #keys: BrokerKeys;
+  readonly #lists: QueueLists;
+  readonly #open = new Map<string, JoinedCalls<boolean>>();
+
+  constructor(redis: ClientRedis, { keyPrefix: prefix, priorityLists: told }: Connection) {
+    this.#redis = redis;
+    this.#keys = new BrokerKeys(prefix);
+    this.#lists = new QueueLists({ client: redis.client, prefix, told });
+  }
+
+  /** Resolves to false for a canvas that the operator would not take. It is not sent: it would stay `PENDING` for ever. */
+  publish({ queue, priority, text, isForOperator }: ClientMessage): Promise<boolean> {
+    const list = this.#lists.listFor(queue, priority);
+    const name = `${isForOperator} ${list}`;
+    let calls = this.#open.get(name);
+    if (calls === undefined) {
+      const place = [queue, list, this.#keys.bell(queue), isForOperator ? this.#keys.traffic : ''];
+      calls = new JoinedCalls(async (texts) => {
+        // A program may name ever new queues.
+        this.#open.delete(name);
+        const call = sendFromClient.run(this.#redis.client, [], [...place, ...texts]);
+        return (await this.#redis.explained(answered(call))) === 1;
+      });
+    }
+    const { answer } = calls.add(text);
+    this.#open.set(name, calls);
+    return answer;
+  }
+}
