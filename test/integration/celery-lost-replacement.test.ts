@@ -10,6 +10,10 @@ const app = new URL('celery/attempts.py', import.meta.url).pathname;
 const redis = redisOfFile();
 const rabbit = rabbitOfFile();
 const within = { timeout: 240_000 };
+/** On RabbitMQ a message must be missing for a minute, and the engine looks for it ever more seldom. */
+const lostWithinMs = 360_000;
+/** A RabbitMQ queue that is not empty may have any message. So no lost task shares its queue with one that is sent again. */
+const doomedQueues = ['doomed', 'doomed-for-good'];
 
 test.concurrent.for<{ release: CeleryRelease; broker: string; db: number }>([
   { release: '5.2.7', broker: 'Redis', db: 1 },
@@ -20,14 +24,15 @@ test.concurrent.for<{ release: CeleryRelease; broker: string; db: number }>([
   async ({ release, broker, db }, { expect, onTestFinished }) => {
     const amqp = broker === 'RabbitMQ' ? rabbit.address : undefined;
     const transport = openAmqp({ address: rabbit.address, name: 'test' });
-    for (const queue of amqp ? ['celery', 'doomed', 'stranger', 'unserved'] : []) await transport.prepare({ queue });
+    for (const queue of amqp ? ['celery', 'stranger', 'unserved', ...doomedQueues] : [])
+      await transport.prepare({ queue });
     await transport.close();
     const servers = { app, redisUrl: redis.url(db), amqpUrl: amqp && rabbit.url, pool: 'threads' } as const;
     // With early acknowledgement, nobody can return the message of a dead worker.
     const options = { ...servers, release, concurrency: 3, settings: { acks: 'Early' } };
     const [pod, doomed, stranger] = await Promise.all([
       startLaunched({ ...options, podUid: 'pod-a' }),
-      startLaunched({ ...options, podUid: 'pod-b', queues: ['doomed'] }),
+      startLaunched({ ...options, podUid: 'pod-b', queues: doomedQueues }),
       startCeleryWorker({ ...servers, queues: ['stranger'] }),
     ]);
     const workflows = await CeleryWorkflows.open(redis.url(db), 'celery', amqp ? { amqp } : {});
@@ -45,16 +50,19 @@ test.concurrent.for<{ release: CeleryRelease; broker: string; db: number }>([
     await start('tomorrow', 'tomorrow');
     await expect.poll(async () => (await calls('celery')) + (await calls('stranger')), within).toBe(2);
     const again = await start('elsewhere', 'doomed');
-    const failing = await start('elsewhere', 'doomed', { retry: { maxRetries: 0, onLost: 'Fail' } });
-    await expect.poll(() => calls('doomed'), within).toBe(2);
+    const failing = await start('elsewhere', 'doomed-for-good', { retry: { maxRetries: 0, onLost: 'Fail' } });
+    await expect.poll(() => Promise.all(doomedQueues.map(calls)), within).toEqual([1, 1]);
+    // Celery acknowledges a moment after a task has begun. Until then its message is not lost with the worker.
+    await expect.poll(() => workflows.redis.keys('*unacked:*:pod-b.*'), within).toEqual([]);
     process.kill(-doomed.pid, 'SIGKILL');
 
-    expect((await failing.ended).result).toMatch(/WorkerLost.*a task of its replacement vanished/);
-    await expect.poll(() => calls('replace:doomed'), within).toBe(3);
+    expect((await failing.endedWithin(lostWithinMs)).result).toMatch(/WorkerLost.*a task of its replacement vanished/);
+    await expect.poll(() => calls('replace:doomed'), within).toBe(2);
     await workflows.redis.mset(['doomed', 'celery', 'stranger', 'unserved'].flatMap((name) => [`open:${name}`, '']));
     const later = await startLaunched({ ...options, podUid: 'pod-c', queues: ['doomed', 'unserved'] });
     onTestFinished(() => later.stop(0));
-    for (const run of [again, ...slow]) expect((await run.ended).result).toBe('3');
-    for (const name of ['celery', 'stranger', 'unserved', 'tomorrow']) expect(await calls(`replace:${name}`)).toBe(1);
+    for (const run of [again, ...slow]) expect((await run.endedWithin(within.timeout)).result).toBe('3');
+    for (const name of ['celery', 'stranger', 'unserved', 'tomorrow', 'doomed-for-good'])
+      expect(await calls(`replace:${name}`)).toBe(1);
   },
 );

@@ -69,6 +69,14 @@ class Lab {
   }
 }
 
+/**
+ * Celery acknowledges a moment after a task has begun. Until then a worker that leaves gives the message back, and one
+ * that is killed keeps it for an hour.
+ */
+async function acknowledged({ redis: client }: CeleryWorkflows): Promise<void> {
+  await vi.waitFor(async () => expect(await client.hlen('unacked')).toBe(0), within);
+}
+
 function inLab(release: CeleryRelease, body: (lab: Lab) => Promise<void>): () => Promise<void> {
   return async () => {
     const lab = new Lab(release);
@@ -130,6 +138,7 @@ describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeou
       const at = lab.run();
       const { ended } = await own.start(addressed(task('sleeps_at_first', 't0', { seconds: 600 }), at));
       await called(own, at);
+      await acknowledged(own);
       await lab.worker();
       process.kill(-dying.pid, 'SIGKILL');
       expect(await ended).toMatchObject({ state: 'Succeeded', result: '"at last"' });
@@ -145,6 +154,7 @@ describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeou
       const at = lab.run();
       const { ended } = await own.start(addressed(task('sleeps', 't0', { seconds: longSeconds + 5 }), at));
       await called(own, at);
+      await acknowledged(own);
       await lab.worker();
       process.kill(leaving.pid, 'SIGTERM');
       expect((await ended).state).toBe('Succeeded');
@@ -161,8 +171,7 @@ describe.concurrent.each(releases)('what Celery %s leaves in no queue', { timeou
       const spec = addressed(task('sleeps', 't0', { seconds: longSeconds + 5 }), at);
       await before.start(spec, uid);
       await called(before, at);
-      // Acknowledged in a moment: what a worker that leaves had not acknowledged it gives back.
-      await vi.waitFor(async () => expect(await before.redis.hlen('unacked')).toBe(0), within);
+      await acknowledged(before);
       before.close();
       process.kill(leaving.pid, 'SIGTERM');
       await lab.worker();

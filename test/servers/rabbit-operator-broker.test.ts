@@ -65,6 +65,24 @@ test('a message that a busy worker has not recorded yet does not count as lost, 
   await feed.close();
 });
 
+test('a lost message is missed only a minute after the last other one has left its queue', async ({
+  onTestFinished,
+}) => {
+  const { broker, transport } = await open();
+  const now = vi.spyOn(processTimers, 'nowMs');
+  onTestFinished(() => now.mockRestore());
+  const beganMs = Math.ceil(performance.now());
+  const isFoundAfter = async (seconds: number): Promise<boolean> => {
+    now.mockReturnValue(beganMs + seconds * 1_000);
+    return (await broker.find(queue, new Set(['lost']))).has('lost');
+  };
+  expect(await isFoundAfter(0)).toBe(true);
+  await transport.publish([message(queue, 'other')]);
+  expect(await isFoundAfter(120)).toBe(true);
+  await transport.purge(queue);
+  expect([await isFoundAfter(130), await isFoundAfter(189), await isFoundAfter(190)]).toEqual([true, true, false]);
+});
+
 test('a deleted queue is made again as its TaskQueue wishes', async () => {
   const { broker, transport } = await open();
   const wish = { queue: 'wished', type: 'quorum' } as const;

@@ -26,7 +26,10 @@ import type { RunDriver } from '#operator/runs/driver/run-driver.ts';
 import { RunEngine } from '#operator/runs/run-engine.ts';
 import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
 import { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';
+import { describeAwaitedTasks } from './awaited-tasks.ts';
 import { redisClient } from './run-stores.ts';
+
+const LISTENS_WITHIN_MS = 150_000;
 
 /** How a Workflow ended. */
 export interface EndedWorkflow {
@@ -49,6 +52,8 @@ export interface RunningWorkflow {
   readonly configure: (settings: Partial<RunSettings>) => void;
   /** Resolves when handlers and `finally` have ended too, and the outcome is in the result store. */
   readonly ended: Promise<EndedWorkflow>;
+  /** Like `ended`, but rejects after this time, and says what the Workflow waits for. */
+  readonly endedWithin: (ms: number) => Promise<EndedWorkflow>;
 }
 
 interface CeleryWorkflowsOptions {
@@ -155,7 +160,9 @@ export class CeleryWorkflows {
    * before that may be with a worker that has left unheard, so the engine would miss it only after ten minutes.
    */
   async listenBy(spec: object): Promise<void> {
-    await Promise.all([this.run(spec), this.#options.hearsShutdowns]);
+    const first = await this.start(spec);
+    await first.endedWithin(LISTENS_WITHIN_MS);
+    await within(LISTENS_WITHIN_MS, this.#options.hearsShutdowns, () => 'the engine does not hear which workers leave');
   }
 
   /** Given the UID of an existing run, takes that run over. */
@@ -186,7 +193,10 @@ export class CeleryWorkflows {
     });
     driver.release();
     const configure = (changed: Partial<RunSettings>): void => driver.configure({ ...settings, ...changed });
-    return { driver, configure, ended: concluded.then(() => this.#ended(driver)) };
+    const ended = concluded.then(() => this.#ended(driver));
+    const whyNot = async (): Promise<string> =>
+      `the Workflow has not ended: ${await describeAwaitedTasks(driver, { broker: this.#broker, results: this.#results })}`;
+    return { driver, configure, ended, endedWithin: (ms) => within(ms, ended, whyNot) };
   }
 
   /** The calls that tasks of `semantics.py` and `recording.py` recorded, in order. */
@@ -229,6 +239,14 @@ export class CeleryWorkflows {
       plan,
     };
   }
+}
+
+async function within<T>(ms: number, awaited: Promise<T>, whyNot: () => string | Promise<string>): Promise<T> {
+  const late = Promise.withResolvers<'Late'>();
+  const timer = setTimeout(() => late.resolve('Late'), ms);
+  const first = await Promise.race([awaited, late.promise]).finally(() => clearTimeout(timer));
+  if (first === 'Late') throw new Error(`after ${ms / 1000} s ${await whyNot()}`);
+  return first;
 }
 
 function dbOf(redisUrl: string): number {

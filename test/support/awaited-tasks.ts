@@ -1,0 +1,37 @@
+import { decodeOpenParts } from '#core/attempts/open-parts.ts';
+import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
+import type { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
+import { notesOf } from '#operator/runs/ports/attempt-notes.ts';
+import type { DrivenRun } from '#operator/runs/run/driven-run.ts';
+import { outstandingOf, type Outstanding } from '#operator/runs/run/outstanding.ts';
+
+interface Servers {
+  readonly broker: OperatorBroker;
+  readonly results: RedisResultStore;
+}
+
+/** For the error of a test: the tasks that a run waits for, and what the engine can know about each. */
+export async function describeAwaitedTasks(driver: DrivenRun, servers: Servers): Promise<string> {
+  const lines = await Promise.all(outstandingOf(driver).map((each) => describeStep(each, servers)));
+  return [`its states are ${driver.run.view.evaluation.states.join(', ')}`, ...lines].join('\n');
+}
+
+async function describeStep({ driver, slot, step, attempt, id, messageId }: Outstanding, servers: Servers) {
+  const [note] = await notesOf(servers, [id]);
+  const [fields = new Map<string, string>()] = await servers.results.openParts([id]);
+  const own = await describeMessage(messageId, driver.run.queueOf(slot) ?? '', servers.broker);
+  const parts = (decodeOpenParts(fields) ?? []).map(async (part) => {
+    return `  a task of its replacement: ${await describeMessage(part.id, part.queue, servers.broker)}`;
+  });
+  const head = `step ${step}, attempt ${attempt}, last noted as ${note?.attempt ?? 'nothing'}: ${own}`;
+  return [head, ...(await Promise.all(parts))].join('\n');
+}
+
+async function describeMessage(id: string, queue: string, broker: OperatorBroker): Promise<string> {
+  const ids = new Set([id]);
+  const { waiting } = await broker.readDepths({ queues: [queue], podUids: [] });
+  const place = (await broker.find(queue, ids)).has(id) ? 'may be in' : 'is not in';
+  const { holders, workers } = await broker.ask(ids);
+  const holder = holders.has(id) ? `${holders.get(id)} has it` : workers.ok ? 'no worker has it' : workers.error;
+  return `${id} ${place} queue ${queue} (waiting: ${waiting.get(queue) ?? 'unknown'}); ${holder}`;
+}
