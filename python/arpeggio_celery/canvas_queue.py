@@ -11,6 +11,7 @@ from amqp.exceptions import NotFound
 from celery import Celery
 from kombu import Connection, serialization
 
+from .kept_client import keep_client
 from .steps import Options
 from .unsupported import UnsupportedCanvas
 
@@ -99,4 +100,6 @@ class CanvasQueue:
                 headers={**headers, **more_headers},
                 **properties,
             )
+            # Only now: asking for the channel connects, without the retries of `publish`.
+            keep_client(producer.channel)
         return run_id

@@ -10,7 +10,7 @@ from celery.app.routes import MapRoute
 from celery.utils.functional import arity_greater
 
 from .destination import NoSingleQueue, queue_of
-from .effects import Effects, home_of, is_of_app
+from .effects import Effects, home_of, is_of_app, is_of_celery
 from .steps import Call, Options
 from .unsupported import UnsupportedCanvas
 
@@ -134,7 +134,9 @@ def _modules_with_hooks(app: Celery, task: Task | None) -> set[str]:
         if task is None
         else [(task.app, 'send_task'), (task, 'apply_async'), (task, 'shadow_name')]
     )
-    found = (vars(each).get(name) for owner, name in owners for each in (owner, *owner.__class__.__mro__))
+    # Celery's methods call no others of their name, so what lies behind them among the base classes never runs.
+    hooked = [(owner, name) for owner, name in owners if not is_of_celery(getattr(owner, name))]
+    found = (vars(each).get(name) for owner, name in hooked for each in (owner, *owner.__class__.__mro__))
     return {home_of(each) for each in found if each is not None and is_of_app(each)}
 
 

@@ -6,6 +6,8 @@ not. Nothing on a hook says which kind it is, so Python's profiler shows each ca
 
 from __future__ import annotations
 
+import builtins
+import functools
 import sys
 from types import FrameType, ModuleType
 from typing import Any, Callable, Collection
@@ -21,6 +23,7 @@ COMPUTING = frozenset((
     'hashlib', 'md5', 'sha1', 'sha2', 'sha256', 'blake2', 'random', 'uuid', 'bisect', 'heapq', 'pydantic_core',
 ))  # fmt: skip
 ONLY_ASKING = frozenset(('getpid', 'gethostname', 'urandom', 'fspath', 'getcwd', 'uname', '_path_normpath'))
+PLAIN_OWNERS = frozenset((dict, list, set, frozenset, tuple, str, bytes))
 STARTING_THREADS = frozenset(('start_new_thread', 'start_joinable_thread'))
 # These are stopped at their door. Stopped halfway, they would drop a connection or spoil the caller's transaction.
 CLIENTS = (
@@ -81,7 +84,19 @@ class _Watch:
         self.effect: str | None = None
 
     def see(self, frame: FrameType, event: str, function: Any) -> None:
-        effect = self._of_python(frame) if event == 'call' else _of_compiled(function) if event == 'c_call' else None
+        # This runs some hundred times for each step, so what is usual leaves early.
+        if event == 'call':
+            module = frame.f_globals.get('__name__')
+            if module not in self._modules and not _is_client(module):
+                return
+            effect = self._of_python(frame)
+        elif event == 'c_call':
+            owner = function.__self__
+            if type(owner) in PLAIN_OWNERS or owner is builtins:
+                return
+            effect = _of_compiled(function)
+        else:
+            return
         if effect and self._is_of_hook(frame):
             self.effect = self.effect or effect
             self._watch_again_after_stop(frame)
@@ -110,7 +125,7 @@ class _Watch:
 
     def _of_python(self, frame: FrameType) -> str | None:
         module = _module_of(frame)
-        if f'{module}.'.startswith(CLIENTS):
+        if _is_client(module):
             return f'it uses {module}'
         if module in self._modules and writes_shared_state(frame.f_code, self._outliving_in(frame)):
             return f'{frame.f_code.co_name} of {module} changes an object that outlives the call'
@@ -144,8 +159,18 @@ def is_of_app(function: Any) -> bool:
     return not f'{home_of(function)}.'.startswith(OWN)
 
 
+def is_of_celery(function: Any) -> bool:
+    """Whether it is Celery's own, or what `install` has put around that."""
+    return home_of(function).startswith(('celery.', 'arpeggio_celery.'))
+
+
 def home_of(function: Any) -> str:
     return str(getattr(function, '__globals__', {}).get('__name__', type(function).__module__))
+
+
+@functools.lru_cache(maxsize=1024)
+def _is_client(module: str | None) -> bool:
+    return f'{module}.'.startswith(CLIENTS)
 
 
 def _module_of(frame: FrameType) -> str:

@@ -1,4 +1,4 @@
-"""Closes two gaps in `AsyncResult.get`, both of which open when a canvas ends just as its caller begins to wait."""
+"""Makes `AsyncResult.get` cheaper, and closes two gaps that open if a canvas ends as its caller begins to wait."""
 
 from __future__ import annotations
 
@@ -10,11 +10,16 @@ from typing import Any
 from celery.exceptions import ChordError, TimeoutError
 from celery.result import AsyncResult
 
+from .read_together import read_together
+
 LOOK_AGAIN_SECONDS = 5.0
 
 
 class Waiting(AsyncResult):
     def get(self, timeout: float | None = None, *args: Any, **options: Any) -> Any:
+        # Celery would look at the parents now. If the result is there too, it needs no subscription.
+        if self.parent and not args and options.get('propagate', True) and options.get('follow_parents', True):
+            read_together([self, *self._parents()])
         try:
             return self._get_in_turns(timeout, *args, **options)
         except ChordError:
@@ -22,6 +27,15 @@ class Waiting(AsyncResult):
             if options.get('follow_parents', True):
                 self._maybe_reraise_parent_error()
             raise
+
+    def _maybe_reraise_parent_error(self) -> None:
+        parents = list(self._parents())
+        if not parents or not read_together(parents):
+            super()._maybe_reraise_parent_error()
+            return
+        for each in reversed(parents):
+            if each._cache is not None:
+                each.maybe_throw()
 
     def _get_in_turns(self, timeout: float | None, *args: Any, **options: Any) -> Any:
         """Celery subscribes and reads on two connections. It misses a result between them, and never reads again."""

@@ -1,0 +1,24 @@
+"""kombu makes a new client of Redis for each message, which is a tenth of what sending a small canvas costs."""
+
+from __future__ import annotations
+
+from typing import Any
+
+
+def keep_client(channel: Any) -> None:
+    """Lets a channel use one client as long as it has the same pool. The pool still gives each command a connection."""
+    create = getattr(channel, '_create_client', None)
+    if create is None or '_create_client' in vars(channel):
+        return
+    kept: Any = None
+
+    def create_once(asynchronous: bool = False) -> Any:
+        nonlocal kept
+        if asynchronous:
+            return create(asynchronous=True)
+        # kombu replaces the pool after a lost connection, and after a fork.
+        if kept is None or kept.connection_pool is not channel.pool:
+            kept = create()
+        return kept
+
+    channel._create_client = create_once
