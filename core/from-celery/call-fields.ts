@@ -2,6 +2,8 @@ import { defined } from '#core/base/defined.ts';
 import { parseSpelled } from '#core/base/json-part.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { Expiry, TaskOptions } from '#core/canvas/element.ts';
+import type { SentMessage } from '#core/canvas/sent.ts';
+import { reprHeaders } from '#core/celery/client-headers.ts';
 import { queueNameIn } from './app-queues.ts';
 import { momentOf, msIn, numberOf } from './celery-time.ts';
 import type { Notes } from './notes.ts';
@@ -47,9 +49,21 @@ export function callFieldsOf(task: string, given: Parts, place: string, reading:
     ...startOf(options, place, reading.notes),
     expires: expiryOf(options['expires'], place, reading.notes),
     ...limitsOf(options, place),
-    cache: cachePolicyOf(options[cacheOption], place),
+    cache: cacheOf(options, sent, place, reading.notes),
     sent: Object.keys(sent).length === 0 ? undefined : sent,
   });
+}
+
+/** Viewers see the key of each entry in the cache, which is a digest of the arguments. They could check guesses by it. */
+function cacheOf(options: Fields, { headers = {} }: SentMessage, place: string, notes: Notes): TaskOptions['cache'] {
+  const policy = cachePolicyOf(options[cacheOption], place);
+  const hiding = policy && reprHeaders.find((name) => headers[name] !== undefined);
+  if (hiding === undefined) return policy;
+  notes.add(
+    'hidden cache',
+    `${place} runs without its cache, whose key would let viewers guess what ${hiding} hides; remove ${hiding} or ${cacheOption}`,
+  );
+  return undefined;
 }
 
 function ownOptions(given: Parts): Fields {

@@ -86,6 +86,15 @@ test('a Workflow never runs with the marks in place of its arguments', () => {
     expect(plannedWorkflow(workflow, apart)).toHaveProperty('error', expect.stringContaining('send the canvas again'));
 });
 
+test('a call that hides arguments leaves no key in the cache by which to check a guess, and says so', () => {
+  const cached = { arpeggio_cache: { ttl: 60 } };
+  const hiding = [logIn(cached), unlock(secret, { ...cached, headers: { argsrepr: '' } })];
+  const { workflow, apart, notes } = read(chain([...hiding, unlock('1234', cached)]));
+  const tasks = planOfSent(workflow, apart).steps.filter((step) => step.kind === 'Task');
+  expect(tasks.map(({ cache }) => cache?.ttlMs)).toEqual([undefined, undefined, 60_000]);
+  expect(notes).toEqual([expect.stringMatching(/^canvas.tasks\[0] runs without its cache.*remove kwargsrepr/)]);
+});
+
 test('a viewer who guesses the password cannot tell by the reference', () => {
   expect(read(logIn()).workflow.spec).not.toEqual(read(logIn()).workflow.spec);
 });
