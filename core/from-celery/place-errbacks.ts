@@ -28,7 +28,9 @@ function hasHandlers({ link, linkError }: Element): boolean {
 function handedDown(element: Element, given: readonly Element[], placing: Placing): Element {
   placing.copies.count(given);
   const errbacks = distinct([...element.linkError, ...given]);
-  if (element.kind === 'Task' || element.kind === 'Map') return withErrbacks(element, errbacks);
+  // Celery calls each errback in the task's own list, also an equal one.
+  const more = errbacks.slice(distinct(element.linkError).length);
+  if (element.kind === 'Task' || element.kind === 'Map') return withErrbacks(element, [...element.linkError, ...more]);
   const down = (member: Element, isHeader = false): Element => handedDown(member, isHeader ? [] : errbacks, placing);
   if (element.kind === 'Chord')
     return {

@@ -41,7 +41,7 @@ class Call:
         self.options = options
         self.links: list[Steps] = []
         self.errbacks: list[Steps] = []
-        # Celery links a signature to a task only once.
+        # `link()` and `link_error()` of Celery do not add a signature that the task has already.
         self.linked: dict[str, list[canvas.Signature]] = {name: [] for name in HANDLERS}
 
 
@@ -143,19 +143,23 @@ class StepReader:
         return [header, *steps]
 
     def _link(self, sig: canvas.Signature, steps: Steps, options: Options) -> None:
+        """Equal handlers in a list run each, unless Celery hands them to the task one by one."""
         is_chord = isinstance(sig, canvas._chord)
-        for callback in maybe_list(options.get('link')) or ():
+        ends_in_body = len(steps) > 1 and isinstance(steps[-2], Group)
+        callbacks = list(maybe_list(options.get('link')) or ())
+        for at, callback in enumerate(callbacks):
             last = _last_calls(steps)
             if is_chord and isinstance(steps[-1], Group):
-                self._add('link', self._signature(callback).clone().set(immutable=True), last[:1])
-            else:
-                self._add('link', callback, last)
+                self._add('link', self._signature(callback).clone().set(immutable=True), last[:1], is_once=True)
+            elif not is_chord or callback not in callbacks[:at]:
+                self._add('link', callback, last, is_once=ends_in_body)
         for errback in maybe_list(options.get('link_error')) or ():
-            self._add('link_error', errback, self._calls_that_report(steps[1:] if is_chord else steps))
+            calls = self._calls_that_report(steps[1:] if is_chord else steps)
+            self._add('link_error', errback, calls, is_once=is_chord or isinstance(sig, canvas._chain))
 
-    def _add(self, name: str, handler: Any, calls: Iterable[Call]) -> None:
+    def _add(self, name: str, handler: Any, calls: Iterable[Call], is_once: bool) -> None:
         for call in calls:
-            if handler not in call.linked[name]:
+            if not is_once or handler not in call.linked[name]:
                 call.linked[name].append(handler)
                 # The tasks of a group that is a handler are handlers each.
                 steps = self.read(handler, Given())

@@ -120,6 +120,9 @@ def families(**options):
         lambda first: first.set(link=[echo.s()]) | echo.s(),
         lambda first: first.set(link=[echo.s(), invert.s()]),
         lambda first: first | stop.s() | echo.s(),
+        lambda first: first | chord([], echo.s()) | echo.s(),
+        lambda first: first | chord([], group(echo.s(), echo.s())),
+        lambda first: first.set(link=[chord([], echo.s())]),
         lambda first: first | invert.si(0) | echo.s(),
     ):
         first = str(uuid4())
@@ -129,6 +132,51 @@ def families(**options):
 show([families(), families(arpeggio=False)])`)) as unknown[][];
     expect(ours).toEqual(native);
     expect(ours).not.toContainEqual([]);
+  });
+
+  test('equal callbacks and errbacks in a list run each, as in Celery', async () => {
+    const [ours, native] = (await python(`
+def calls(**options):
+    twice = lambda key: [note.si(f'{key} {options}'), note.si(f'{key} {options}')]
+    echo.s(1).apply_async(link=twice('task'), **options)
+    (echo.s(1) | echo.s()).apply_async(link=twice('chain'), **options)
+    invert.s(0).apply_async(link_error=twice('errback'), **options)
+    return [bool(notes.blpop(f'{key} {options}', 60)) for key in ('task', 'chain', 'errback') for _ in range(2)]
+show([calls(), calls(arpeggio=False)])`)) as boolean[][];
+    expect([ours, native]).toEqual([Array(6).fill(true), Array(6).fill(true)]);
+  });
+
+  test('get() reads the steps of a chain together, unless the app has its own way to read', async () => {
+    const shown = await python(`
+def ended_chain(first):
+    result = (first | echo.s() | echo.s())()
+    ended(app.AsyncResult(result.id))
+    return result
+good, bad, other = ended_chain(echo.s(1)), ended_chain(invert.s(0)), ended_chain(echo.s(2))
+commands, execute = [], app.backend.client.execute_command
+app.backend.client.execute_command = lambda *args, **more: commands.append(args[0]) or execute(*args, **more)
+found = [good.get(), good.parent.parent.result, list(commands)]
+app.backend.forget(bad.id)
+try:
+    bad.get(timeout=60)
+except ZeroDivisionError:
+    found.append('the error of the first step')
+app.backend.get = lambda key: json.dumps({'status': 'SUCCESS', 'result': 'own', 'task_id': other.id})
+show([*found, other.get(timeout=60)])`);
+    expect(shown).toEqual([1, 1, ['MGET'], 'the error of the first step', 'own']);
+  });
+
+  test.runIf(broker === 'Redis')('one client of Redis sends all canvases, until kombu replaces its pool', async () => {
+    const shown = await python(`
+with app.producer_or_acquire() as producer:
+    def client():
+        (echo.s(1) | echo.s()).apply_async(producer=producer)
+        with producer.channel.conn_or_acquire() as found:
+            return found
+    first, second = client(), client()
+    producer.channel._disconnect_pools()
+    show([first is second, client().connection_pool is producer.channel.pool])`);
+    expect(shown).toEqual([true, true]);
   });
 
   test('what the operator stores expires as the app says, also never', async () => {

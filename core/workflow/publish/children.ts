@@ -27,11 +27,19 @@ export function childrenOf(plan: Plan, started: readonly number[], member: numbe
   return others && groups && (others.length === 0 ? groups : [...groups, [[null, null], others]]);
 }
 
-/** The result of what is sent first: of a chain its first step, and of a chord its header. */
+export function isEmptyGroup(step: PlanStep): boolean {
+  return step.kind === 'Group' && step.members.length === 0;
+}
+
+/** The result of what is sent first: of a chain its first step, and of a chord its header, or its body if that is empty. */
 function firstOf(step: PlanStep, place: Place): ResultTuple | undefined {
-  if (step.kind === 'Chord') return groupOf(membersOf(step.header, place), null);
-  const [first] = step.kind === 'Chain' ? step.members : [];
-  return first === undefined ? resultOf(step, place) : firstOf(stepAt(place.plan, first), place);
+  const { plan } = place;
+  if (step.kind === 'Chord')
+    return step.header.length === 0
+      ? firstOf(stepAt(plan, step.body), place)
+      : groupOf(membersOf(step.header, place), null);
+  const first = step.kind === 'Chain' ? step.members.find((index) => !isEmptyGroup(stepAt(plan, index))) : undefined;
+  return first === undefined ? resultOf(step, place) : firstOf(stepAt(plan, first), place);
 }
 
 function resultOf(step: PlanStep, place: Place, parent: ResultTuple | null = null): ResultTuple | undefined {

@@ -1,11 +1,11 @@
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
-import type { Plan, TaskStep } from '#core/canvas/plan.ts';
+import { stepAt, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import { whatFollows } from '#core/canvas/what-follows.ts';
 import { followsHeader } from '#core/celery/stand-ins.ts';
 import { mayAddToChord } from '../values/added-members.ts';
-import { childrenOf } from './children.ts';
+import { childrenOf, isEmptyGroup } from './children.ts';
 
 type Headers = readonly (readonly [name: string, text: JsonText])[];
 
@@ -47,5 +47,7 @@ function followsOf(plan: Plan, step: TaskStep): Follows {
     ...(links.length === 0 ? {} : { callbacks: links.length }),
     ...(mayAddToChord(plan, step) ? ({ chord: true } as const) : {}),
   };
-  return { counts, next: rest.slice(0, 1), links };
+  // An empty header sends nothing, so its body begins at once.
+  const next = rest.find((index) => !isEmptyGroup(stepAt(plan, index)));
+  return { counts, next: next === undefined ? rest.slice(0, 1) : [next], links };
 }

@@ -88,6 +88,11 @@ def told(request, exc, traceback, key):
     notes.rpush(key, request.id)
 
 
+@app.task(name='note')
+def note(key):
+    notes.rpush(key, 1)
+
+
 def ended(result):
     """The states of all tasks in the tree, first to last, once each has ended."""
     before = ended(result.parent) if result.parent is not None else []

@@ -51,16 +51,6 @@ const named: readonly ((fact: Fact) => boolean)[] = [
     first(native, task, word) === 0 &&
     first(installed, task, word) === ownPriorityOf(native.traits[task] as readonly string[]) &&
     isInBody(canvas, task),
-  // A step before a chord with an empty header lacks that chord's body as its child.
-  ({ word, task, canvas, native, installed }) =>
-    word === 'children' &&
-    first(installed, task, word) === undefined &&
-    elementsOf(canvas).some(
-      (each) =>
-        'chord' in each &&
-        each.chord.header.length === 0 &&
-        elementsOf(each).some((inner) => 'task' in inner && parentOf(native, inner.kwargs.at) === task),
-    ),
 ];
 
 /** One line for each fact that differs without being named above. */
