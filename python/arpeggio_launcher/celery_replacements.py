@@ -41,6 +41,7 @@ from .on_rabbitmq.send_anew import note_sent_anew, return_or_send_anew
 from .on_redis.free_slots import FreeSlots
 from .on_redis.intake import RedisIntake
 from .on_redis.lost_connection import mark_as_unbegun
+from .one_trip_results import OneTripResults
 from .replacing import Replacement, change, rely_on, wrap
 from .result_store import (
     KEY_PREFIXES,
@@ -110,7 +111,8 @@ def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
         yield wrap('celery.backends.redis:RedisBackend.on_chord_part_return', replace_earlier_report)
     yield wrap('celery.backends.redis:RedisBackend.on_chord_part_return', count_member_when_back)
     given = ResultsOfGivenIds()  # Before large values, so that it gets their references.
-    yield wrap('celery.backends.redis:RedisBackend.store_result', given.store_twice)
+    one_trip = OneTripResults(parts.servers.results_url, given.second_keys)
+    yield wrap('celery.backends.redis:RedisBackend.store_result', given.store_twice, one_trip.store)
     yield wrap('celery.backends.redis:RedisBackend._set', given.set_both)
     yield wrap('celery.backends.base:Backend._call_task_errbacks', call_with_own_exception)
     if parts.values:

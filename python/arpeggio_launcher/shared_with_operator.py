@@ -228,7 +228,7 @@ redis.call('EXPIRE', record, 86400)
 redis.call('EXPIRE', bytesKey, 86400)
 """
 
-# The scripts that both runtimes call (scripts/generated/lua-scripts.ts)
+# The scripts in .lua files (scripts/generated/lua-scripts.ts)
 TAKE_FROM_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250
 local CHECKED_PLACES = 200
@@ -877,6 +877,9 @@ local function has(key) return not isPlain and redis.call('EXISTS', key) == 1 en
 local hasMarks, hasDeaths, hasRules = has(worker.marks), has(worker.deaths), has(worker.rules)
 if has(worker.rest) then most, facts.rests = 0, true end
 if not isPlain and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
+for _, tag in ipairs(request.ended or {}) do
+  if type(redis.pcall('HDEL', book, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
+end
 local queues, listsByStep, isAnyFilled = {}, {}, false
 local function look(queue, s, key)
   local length = redis.pcall('LLEN', key)
@@ -1083,6 +1086,14 @@ for i = 1, #ARGV, 4 do
 end
 for bell in pairs(bells) do ring(bell) end
 return moved
+"""
+STORE_IF_FREE_LUA = r"""
+local standing = redis.call('GET', KEYS[1])
+if standing then return standing end
+for _, key in ipairs(KEYS) do
+  if ARGV[2] == '0' then redis.call('SET', key, ARGV[1]) else redis.call('SETEX', key, ARGV[2], ARGV[1]) end
+end
+redis.call('PUBLISH', KEYS[1], ARGV[1])
 """
 
 # Messages that wait for their eta (io/brokers/redis/schedule-script.ts)

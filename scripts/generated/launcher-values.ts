@@ -140,7 +140,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MOST_WAITING_NOTES: noteLimits.waiting,
     WRITE_NOTES_LUA: writeNotesScript,
   },
-  'The scripts that both runtimes call (scripts/generated/lua-scripts.ts)': luaOfLauncher(),
+  'The scripts in .lua files (scripts/generated/lua-scripts.ts)': luaOfLauncher(),
   'Messages that wait for their eta (io/brokers/redis/schedule-script.ts)': {
     HELD_ONLY_ARGUMENT: heldOnlyArgument,
     SCHEDULE_LUA: scheduleScript,

@@ -23,6 +23,11 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   sendFromClient: 'io/brokers/redis/send-from-client.lua',
 };
 
+/** What only the launcher needs. */
+const ofLauncher: Readonly<Record<string, string>> = {
+  storeIfFree: 'io/results/redis/store-if-free.lua',
+};
+
 /** A script may use these names: their values are put in. */
 const constants: Readonly<Record<string, number>> = { BELL_BYTES, CATCH_UP_MS };
 
@@ -48,7 +53,7 @@ export function buildLuaScripts(): string {
 
 /** The scripts for the launcher, by their names in Python. */
 export function luaOfLauncher(): Readonly<Record<string, string>> {
-  const entries = Object.entries(shared).map(([name, path]) => [
+  const entries = Object.entries({ ...shared, ...ofLauncher }).map(([name, path]) => [
     `${name.replaceAll(/[A-Z]/g, '_$&').toUpperCase()}_LUA`,
     scriptIn(join(ROOT, path)),
   ]);

@@ -21,9 +21,10 @@ class Worker:
         self.held = HeldMessages(self.books)
         self.queues = queues
 
-    def claim(self, most, at_work):
+    def claim(self, most, at_work, ended=()):
         self.held.compare_record(list_of)
-        inputs = self.held.ask(self.queues, STEPS, most, at_work, False)
+        self.books.to_remove.update(ended)
+        inputs = self.held.ask(self.queues, STEPS, most, at_work, False, ended)
         pool = self.books.client.connection_pool
         connection = pool.get_connection()
         try:
@@ -35,6 +36,9 @@ class Worker:
         finally:
             pool.release(connection)
         return {'facts': facts, 'taken': [{**each._asdict(), 'text': each.text.decode()} for each in messages]}
+
+    def end_and_claim(self, ended, most):
+        return {**self.claim(most, 0, ended), 'unconfirmed': sorted(self.books.to_remove)}
 
     def end(self, tags):
         for tag in tags:

@@ -19,6 +19,11 @@ interface Claimed {
 
 export type ClosingTaker = Taker & { readonly book: string; close(): Promise<void> | void };
 
+type LauncherTaker = ClosingTaker & {
+  /** One request for both. `unconfirmed` are the tags that the next report of the worker would remove. */
+  endAndClaim(tags: readonly string[], most: number): Promise<Claimed & { readonly unconfirmed: readonly string[] }>;
+};
+
 /** One Python process, in which any number of workers take messages with the launcher's code. */
 export async function startLauncherTakers() {
   const [program, ...args] = boundToParent([await celeryPython({}), join(import.meta.dirname, 'launcher-taker.py')]);
@@ -34,9 +39,9 @@ export async function startLauncherTakers() {
     return value;
   }
 
-  async function open(url: string, broker: Broker, podUid: string, queues: readonly string[]): Promise<ClosingTaker> {
+  async function open(url: string, broker: Broker, podUid: string, queues: readonly string[]): Promise<LauncherTaker> {
     const worker = (workers += 1);
-    const taker: ClosingTaker & { isResting: boolean } = {
+    const taker: LauncherTaker & { isResting: boolean } = {
       ...(await call<{ incarnation: string; book: string }>(worker, 'open', url, podUid, queues)),
       isResting: false,
       async claim(most, atWork = 0) {
@@ -58,6 +63,7 @@ export async function startLauncherTakers() {
         const tags = deliveries.map(({ tag }) => tag);
         await call(worker, 'hand_back', tags);
       },
+      endAndClaim: (tags, most) => call(worker, 'end_and_claim', tags, most),
       close: () => call(worker, 'close'),
     };
     return taker;

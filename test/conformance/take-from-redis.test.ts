@@ -55,6 +55,37 @@ suspectsSuite('in Redis, taken by the launcher', () =>
   Promise.resolve({ broker: brokerOf(), consume: (podUid, queues) => openTaker('Celery', podUid, queues) }),
 );
 
+describe('a Celery worker that acknowledges within its next request', () => {
+  async function lab() {
+    const client = redis.client();
+    const worker = await launcher.open(redis.url(), brokerOf(), 'pod', ['ü']);
+    onTestFinished(() => worker.close());
+    await client.lpush('ü', message('ended'));
+    const tags = (await worker.claim(1)).map(({ tag }) => tag);
+    return { client, worker, tags };
+  }
+
+  test('frees the place of the ended task for the message that it takes', async () => {
+    await brokerOf().setRules(new Map([['ü', { maxInFlight: 1 }]]));
+    const { client, worker, tags } = await lab();
+    await client.lpush('ü', message('next'));
+    const { taken, unconfirmed } = await worker.endAndClaim(tags, 9);
+    expect([idsOf(taken), unconfirmed]).toEqual([['next'], []]);
+    expect(await client.hkeys(worker.book)).toEqual([taken[0]!.tag]);
+    expect(await client.zrange(worker.book.replace('unacked', 'unacked_index'), '0', '-1')).toEqual([taken[0]!.tag]);
+  });
+
+  test('keeps the acknowledgement for later while the server takes no writes', async () => {
+    const { client, worker, tags } = await lab();
+    await client.config('SET', 'min-replicas-to-write', '1');
+    onTestFinished(async () => {
+      await client.config('SET', 'min-replicas-to-write', '0');
+    });
+    expect(await worker.endAndClaim(tags, 9)).toMatchObject({ taken: [], unconfirmed: tags });
+    expect(await client.hkeys(worker.book)).toEqual(tags);
+  });
+});
+
 describe.each(runtimes)('a worker in %s that takes messages from Redis', (runtime) => {
   const other = runtime === 'Celery' ? 'TypeScript' : 'Celery';
   const unanswered = runtime === 'Celery' ? /closed|reset/i : 'the broker did not answer';

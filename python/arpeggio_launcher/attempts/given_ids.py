@@ -16,8 +16,8 @@ class ResultsOfGivenIds:
     """Its entries last for one call. Only one task at a time has an id, so the pool's threads do not share any."""
 
     def __init__(self) -> None:
-        # The key of the given id, and that of the encoded one.
-        self._second_keys: dict[object, object] = {}
+        # The key of the given id, and that of the encoded one. Whoever writes both removes the entry.
+        self.second_keys: dict[object, object] = {}
         self._whole_values: set[str] = set()
 
     def store_twice(
@@ -46,11 +46,11 @@ class ResultsOfGivenIds:
             finally:
                 self._whole_values.discard(task_id)
         key = backend.get_key_for_task(task_id)
-        self._second_keys[key] = backend.get_key_for_task(step_id)
+        self.second_keys[key] = backend.get_key_for_task(step_id)
         try:
             stored = store(task_id, result)
         finally:
-            is_unwritten = self._second_keys.pop(key, None) is not None
+            is_unwritten = self.second_keys.pop(key, None) is not None
         # Celery writes nothing where a SUCCESS stands, also that of another task with this id.
         return store(step_id, result) if is_unwritten else stored
 
@@ -58,7 +58,7 @@ class ResultsOfGivenIds:
         self, set_one: Callable[..., None], backend: RedisBackend, key: object, value: object, *args: Any
     ) -> None:
         """The second result costs no further round trip, and no second notice."""
-        second_key = self._second_keys.get(key)
+        second_key = self.second_keys.get(key)
         if second_key is None:
             set_one(backend, key, value, *args)
             return
@@ -67,7 +67,7 @@ class ResultsOfGivenIds:
         with backend.client.pipeline(transaction=False) as pipe:
             pipe.set(second_key, value, ex=expires).set(key, value, ex=expires)
             pipe.publish(key, value).execute()
-        self._second_keys.pop(key, None)
+        self.second_keys.pop(key, None)
 
     def mark_whole_value(self, get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
         """The operator ignores a result that ends with this mark (`core/celery/result-copy.ts`)."""

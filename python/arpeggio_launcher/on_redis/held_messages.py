@@ -25,6 +25,7 @@ class Request(NamedTuple):
     first: int
     most: int
     atWork: int
+    ended: Sequence[str]
 
 
 class Taken(NamedTuple):
@@ -55,10 +56,12 @@ class HeldMessages:
         self._compared = (self._doubts, books.connections)
         self._comparing = threading.Lock()
 
-    def ask(self, queues: Sequence[str], steps: Sequence[str], most: int, at_work: int, takes_turns: bool) -> list[Any]:
-        """Returns what follows the script in the command."""
+    def ask(
+        self, queues: Sequence[str], steps: Sequence[str], most: int, at_work: int, takes_turns: bool, ended: list[str]
+    ) -> list[Any]:
+        """Returns what follows the script in the command. `ended`: tags of `Books.to_remove` that leave on the way."""
         self.abandon_request()
-        self.request = Request(queues, steps, self._known_below, most, at_work)
+        self.request = Request(queues, steps, self._known_below, most, at_work, ended)
         books = self._books
         return [2, books.messages_key, books.index_key, self._worker[takes_turns], json.dumps(self.request._asdict())]
 
@@ -71,7 +74,11 @@ class HeldMessages:
             messages.append(Taken(f'{self._head}{name}:{number}', name, request.steps[step], text))
         self._books.held.update(each.tag for each in messages)
         self._known_below, self.request = request.first + request.most, None
-        return messages, json.loads(answer[0])
+        facts = json.loads(answer[0])
+        if 'keepsEnded' not in facts:
+            self._books.to_remove.difference_update(request.ended)
+            self._books.held.difference_update(request.ended)
+        return messages, facts
 
     def abandon_request(self) -> None:
         """Redis may have moved messages into the books for it, or may still do so."""

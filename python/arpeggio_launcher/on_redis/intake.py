@@ -18,7 +18,7 @@ from kombu.transport import virtual
 from kombu.transport.redis import Channel, MultiChannelPoller, QoS
 
 from ..books_of_held_messages import Books
-from ..intake import Intake, routing_key_of
+from ..intake import Intake, is_shutting_down, routing_key_of
 from ..orders import Orders
 from ..pod import Pod
 from ..servers import REDIS_ERRORS
@@ -52,6 +52,7 @@ class RedisIntake(Intake):
         taker, self.taker = self.taker, None
         if taker:
             taker.abandon_request()
+            taker.acks.send_alone()
             taker.watch.close()
             self._held.give_up([])  # The next connection may lead to another server.
         with contextlib.suppress(*REDIS_ERRORS):
@@ -89,9 +90,14 @@ class RedisIntake(Intake):
         return None
 
     def ask_after_end(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
-        ack(qos, tag)
-        if self.taker:
-            self.taker.note_ended()
+        taker = self.taker
+        if taker and taker.channel is qos.channel and self._may_wait(taker, tag):
+            taker.acks.add(tag)
+            virtual.QoS.ack(qos, tag)
+        else:
+            ack(qos, tag)
+        if taker:
+            taker.note_ended()
 
     def taker_of(self, poller: MultiChannelPoller) -> Taker | None:
         taker = self.taker
@@ -135,6 +141,14 @@ class RedisIntake(Intake):
         taker = self.taker
         if taker and not taker.channel.closed:
             self.lost_connection.return_left_behind(taker.channel)
+
+    def _may_wait(self, taker: Taker, tag: str) -> bool:
+        """Whether an acknowledgement may wait for the next request. A task that kills the worker must not pass it."""
+        books = self._books
+        has_ended = tag in books.to_remove and tag in books.held and not books.acknowledged_early
+        # With solo, a task stops the loop and its timers.
+        has_free_loop = taker.hub is not None and self._pod.pool_type != 'solo' and not is_shutting_down()
+        return has_ended and has_free_loop and taker.request is None
 
     def _list_of(self, queue: str, text: bytes) -> str:
         try:

@@ -19,6 +19,7 @@ from ..orders import Orders
 from ..shared_with_operator import TAKE_FROM_REDIS_LUA
 from .held_messages import HeldMessages, Request, Taken
 from .list_watch import MOST_CONNECTIONS, ListWatch
+from .waiting_acks import WaitingAcks
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
 MOST_AT_ONCE = 64
@@ -36,6 +37,7 @@ class Taker:
         self.channel: Channel = consumer.task_consumer.channel
         self.hub = consumer.hub
         self.watch = ListWatch(books.client, self.hub, self.channel.connection.cycle, self._wake)
+        self.acks = WaitingAcks(books, self.hub)
         # The request whose answer has not been read.
         self.request: Request | None = None
         # By the monotonic clock, when the next request is due.
@@ -57,7 +59,7 @@ class Taker:
 
     def ask(self, queues: list[str], most: int, at_work: int) -> None:
         most = min(most, self._at_once) if self._is_order_known else 1
-        inputs = self._held.ask(queues, self._steps, most, at_work, self._takes_turns)
+        inputs = self._held.ask(queues, self._steps, most, at_work, self._takes_turns, self.acks.take_all())
         self.request = self._held.request
         script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
         self._has_sent_script = True
@@ -88,6 +90,8 @@ class Taker:
     def abandon_request(self) -> None:
         if self.request:
             self._held.abandon_request()
+            for tag in self.request.ended:
+                self.acks.add(tag)
             self.request = None
 
     def note_ended(self) -> None:

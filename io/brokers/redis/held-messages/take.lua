@@ -15,10 +15,12 @@
 --   request.first      the number in the first tag
 --   request.most       how many messages at most
 --   request.atWork     how many tasks the worker has already
+--   request.ended      optional: tags that leave the book first, because their tasks have ended
 --
 -- Returns a JSON object, and then for each message the number of its list (step * queues + queue, all from 0) and its
 -- text. The object has only the fields that say something. `at` is the place of a message in the answer, from 0.
 --   rests       the pod rests, so nothing is taken
+--   keepsEnded  Redis has refused to remove the ended ones
 --   hasMore     more messages can be taken at once
 --   leavesSome  there are suspects that this worker may not take now
 --   makesRoom   it must take nothing else until it has room for one of them
@@ -48,6 +50,11 @@ local hasMarks, hasDeaths, hasRules = has(worker.marks), has(worker.deaths), has
 if has(worker.rest) then most, facts.rests = 0, true end
 -- The worker has given this request up, and nobody would hear the answer (`list-tags.lua`).
 if not isPlain and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
+
+-- A server that takes no writes can still say that nothing waits.
+for _, tag in ipairs(request.ended or {}) do
+  if type(redis.pcall('HDEL', book, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
+end
 
 -- The lists that have messages, by step. A key of another type counts as empty.
 local queues, listsByStep, isAnyFilled = {}, {}, false

@@ -1,0 +1,50 @@
+"""Lets the acknowledgement of an ended task travel with the next request for messages, if that follows at once.
+
+Its tag is in `Books.to_remove` until Redis has confirmed it. So if all else fails, the next report removes the entry.
+"""
+
+from __future__ import annotations
+
+import time
+
+from kombu.asynchronous import Hub
+
+from ..books_of_held_messages import Books
+
+# For so much longer, the death of the worker lets an ended task run again.
+MOST_WAIT_SECONDS = 0.005
+
+
+class WaitingAcks:
+    """Serves one connection of a worker that has an event loop."""
+
+    def __init__(self, books: Books, hub: Hub) -> None:
+        self._books = books
+        self._hub = hub
+        self._tags: list[str] = []
+        self._until = 0.0
+        self._has_timer = False
+
+    def add(self, tag: str) -> None:
+        if not self._tags:
+            self._until = time.monotonic() + MOST_WAIT_SECONDS
+        self._tags.append(tag)
+        if not self._has_timer:
+            self._look()
+
+    def take_all(self) -> list[str]:
+        tags, self._tags = self._tags, []
+        return tags
+
+    def send_alone(self) -> None:
+        for tag in self.take_all():
+            self._books.forget(tag)
+
+    def _look(self) -> None:
+        """One timer serves many acknowledgements, because each timer costs a turn of the loop."""
+        seconds = self._until - time.monotonic()
+        self._has_timer = bool(self._tags) and seconds > 0
+        if self._has_timer:
+            self._hub.call_later(seconds, self._look)
+        else:
+            self.send_alone()
