@@ -1,4 +1,5 @@
 import type { Workflow } from '#core/resources/workflow.ts';
+import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
 import { ConnectionBoard } from './connections/connection-board.ts';
 import { mayShareIn } from './connections/connection-claims.ts';
@@ -45,6 +46,8 @@ export interface TermFacts {
   readonly loops: ReadonlyMap<string, ControllerLoop>;
   /** The Workflow objects, and the live runs that have none. */
   readonly workflows: () => Workflow[];
+  /** The live small runs, which are not among those. */
+  readonly smallRuns: () => readonly SmallRunCounts[];
 }
 
 /**
@@ -68,7 +71,8 @@ export async function runTerm(
     return { setup, running };
   });
   const loops = new Map(controllers.map(({ setup, running }) => [setup.controller.name, running]));
-  onTerm?.({ loops, share, connections, workflows: () => [...reflectors.workflows.list(), ...objectless.list()] });
+  const workflows = (): Workflow[] => [...reflectors.workflows.list(), ...objectless.list()];
+  onTerm?.({ loops, share, connections, workflows, smallRuns: () => objectless.smallCounts() });
   if (!term.aborted) await new Promise((resolve) => term.addEventListener('abort', resolve, { once: true }));
   onTerm?.(undefined);
   objectless.close();
@@ -98,10 +102,6 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
       return state.state === 'Ready' ? state.connection : undefined;
     },
   });
-  const objectless = new ObjectlessRuns({
-    ...{ ...shared, connections, isLeading, engines },
-    storeOn: (connection) => ports.objectlessOn(client, connection),
-  });
   const history = new RunHistory({
     ...{
       ...shared,
@@ -111,6 +111,10 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
       areCopied: config.historyUrl !== undefined,
     },
     timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,
+  });
+  const objectless = new ObjectlessRuns({
+    ...{ ...shared, connections, isLeading, engines, history },
+    storeOn: (connection) => ports.objectlessOn(client, connection),
   });
   return {
     ...{ ...shared, connections, depths, engines, objectless, history },

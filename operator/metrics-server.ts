@@ -68,6 +68,6 @@ function setGauges({ reflectors, term, nowMs }: Omit<MetricsServerOptions, 'port
   const schedules = own(reflectors.cronWorkflows.list());
   const namespaces = [...Object.values(objects), schedules].flat().map(({ metadata }) => metadata.namespace);
   for (const namespace of new Set(namespaces)) set('arpeggio_operator_namespace', { namespace }, 1);
-  setClusterGauges(objects, nowMs(), set);
+  setClusterGauges({ ...objects, smallRuns: running.smallRuns() }, nowMs(), set);
   setScheduleGauges(schedules, nowMs(), set);
 }

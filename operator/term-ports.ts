@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { addPastRun, readPastTimes } from '#io/history/redis/redis-history.ts';
+import { addPastRuns, readPastTimes } from '#io/history/redis/redis-history.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { OpenConnection } from './connections/connection-state.ts';
 import { openConnection } from './connections/open-connection.ts';
@@ -29,7 +29,7 @@ export const realPorts: TermPorts = {
   engineOn: engineOnRedis,
   objectlessOn: storeOnRedis,
   resultsOn: resultsOnRedis,
-  pastRuns: { add: addPastRun, times: readPastTimes },
+  pastRuns: { add: addPastRuns, times: readPastTimes },
   readDepths: readFromBroker,
   // A burst of messages is noticed within this time. One reading costs only about 0.3 ms.
   pollEveryMs: 250,

@@ -13,6 +13,16 @@ export function isoOf(milliseconds: number): string {
   return latest.text;
 }
 
+/** The second that was formatted last. */
+let latestSecond = { second: Number.NaN, text: '' };
+
+/** Formats a time as RFC 3339 in whole seconds, as Kubernetes does. */
+export function secondsTimeOf(milliseconds: number): string {
+  const second = Math.floor(milliseconds / 1_000);
+  if (second !== latestSecond.second) latestSecond = { second, text: `${formatted(second * 1_000).slice(0, 19)}Z` };
+  return latestSecond.text;
+}
+
 function formatted(milliseconds: number): string {
   const ms = Math.min(Math.max(milliseconds, firstMs), lastMs);
   const micros = Math.round((ms - Math.floor(ms)) * 1_000);

@@ -21,6 +21,12 @@ export const limits = {
   runningCanvases: 10_000,
   /** Size of the messages of one queue's live runs without an object. Further canvases wait in the queue. */
   liveObjectlessBytes: 32 * 1024 * 1024,
+  /** Elements and handlers of a small run. */
+  smallRunSteps: 32,
+  /** Size of the stored form of its canvas, and size of the results that it keeps. */
+  smallRunBytes: 16 * 1024,
+  /** Size of the records of one queue's live small runs. Further canvases go to the engine. */
+  liveSmallBytes: 224 * 1024 * 1024,
   /** A sent canvas is large from this size of its stored form on. Its plan is in memory while it is live. */
   largeCanvasBytes: 1024 * 1024,
   /** Size of one queue's large canvases that are live. Further canvases wait in the queue. */
@@ -28,7 +34,7 @@ export const limits = {
   /** Runs without an object that a connection keeps after they have ended without success. */
   failedObjectless: 50_000,
   /** Size of a connection's runs without an object in Redis, beyond which the oldest ended ones are dropped. */
-  objectlessBytes: 256 * 1024 * 1024,
+  objectlessBytes: 384 * 1024 * 1024,
   /** Earlier sizes of a WorkerPool in its status. */
   earlierDecisions: 10,
   /** Dead letters of one queue; the oldest are dropped. */

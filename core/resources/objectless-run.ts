@@ -16,6 +16,10 @@ export interface ObjectlessRun extends Workflow {
     readonly workflowAfterMs?: number;
     /** It is to get its Workflow. */
     readonly isWanted?: boolean;
+    /** It was promised a Workflow, and gets that when its queue has a place for one or when it has ended. */
+    readonly isOwed?: boolean;
+    /** Never stored: this is how a reader sees a live small run, whose slots stand in its record. */
+    readonly isSmall?: true;
   };
 }
 

@@ -17,11 +17,29 @@ export interface ClusterObjects {
   readonly taskQueues: readonly TaskQueue[];
   readonly workerPools: readonly WorkerPool[];
   readonly workflows: readonly Workflow[];
+  /** Default: none. */
+  readonly smallRuns?: readonly SmallRunCounts[];
+}
+
+/** Live small runs of a namespace, and their tasks. They count as Workflows that are running. */
+export interface SmallRunCounts {
+  readonly namespace: string;
+  readonly live: number;
+  readonly total: number;
+  readonly done: number;
+  readonly inFlight: number;
+}
+
+/** So many runs have this status. */
+interface Counted {
+  readonly namespace: string;
+  readonly runs: number;
+  readonly status: Workflow['status'];
 }
 
 /** Sets the gauges of everything in the cluster, from the objects as they are when somebody asks. */
 export function setClusterGauges(
-  { taskQueues, workerPools, workflows }: ClusterObjects,
+  { taskQueues, workerPools, workflows, smallRuns = [] }: ClusterObjects,
   nowMs: number,
   set: SetGauge,
 ): void {
@@ -30,8 +48,14 @@ export function setClusterGauges(
   for (const pool of workerPools) setBeatGauge(pool, set);
   for (const pool of workerPools) setPodStartGauge(pool, set);
   setBrokerGauges(taskQueues, set);
-  countWorkflows(workflows, set);
-  countTasks(workflows, set);
+  const counted: readonly Counted[] = [
+    ...workflows.map(({ metadata: { namespace }, status }) => ({ namespace, runs: 1, status })),
+    ...smallRuns.map(({ namespace, live: runs, total, done, inFlight: running }) => {
+      return { namespace, runs, status: { state: 'Running', total, done, running } };
+    }),
+  ];
+  countWorkflows(counted, set);
+  countTasks(counted, set);
 }
 
 function setQueueGauges({ metadata, spec, status = {} }: TaskQueue, nowMs: number, set: SetGauge): void {
@@ -94,19 +118,19 @@ function truthOf(word: Condition['status']): number | undefined {
   return word === 'Unknown' ? undefined : Number(word === 'True');
 }
 
-function countWorkflows(workflows: readonly Workflow[], set: SetGauge): void {
+function countWorkflows(workflows: readonly Counted[], set: SetGauge): void {
   const counts = new Map<string, Map<string, number>>();
-  for (const { metadata, status } of workflows) {
-    const ofNamespace = counts.get(metadata.namespace) ?? new Map<string, number>();
+  for (const { namespace, runs, status } of workflows) {
+    const ofNamespace = counts.get(namespace) ?? new Map<string, number>();
     const state = status?.state ?? 'Pending';
-    counts.set(metadata.namespace, ofNamespace.set(state, (ofNamespace.get(state) ?? 0) + 1));
+    counts.set(namespace, ofNamespace.set(state, (ofNamespace.get(state) ?? 0) + runs));
   }
   for (const [namespace, states] of counts)
     for (const [state, count] of states) set('arpeggio_workflows', { namespace, state }, count);
 }
 
-function countTasks(workflows: readonly Workflow[], set: SetGauge): void {
-  for (const [namespace, all] of Map.groupBy(workflows, ({ metadata }) => metadata.namespace)) {
+function countTasks(workflows: readonly Counted[], set: SetGauge): void {
+  for (const [namespace, all] of Map.groupBy(workflows, (each) => each.namespace)) {
     const live = all.filter(({ status }) => status?.finishedAt === undefined);
     const sumOf = (key: 'done' | 'running' | 'total'): number =>
       live.reduce((sum, { status }) => sum + (status?.[key] ?? 0), 0);

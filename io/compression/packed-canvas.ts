@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { Canvas } from '#core/canvas/element.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import { encodeSentCanvas } from '#core/canvas/sent-text.ts';
+import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-text.ts';
 import { canvasShownBy } from '#core/from-celery/canvas-of-spec.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { deflate } from './deflate.ts';
@@ -62,6 +62,13 @@ export function canvasOfSpec(spec: WorkflowSpec, apart?: string): Result<Canvas,
   const found = canvasShownBy(spec, unpacked(packed));
   if (found.ok) return found;
   return fail(`${found.error}; remove this field to run what the spec shows, without the headers that the client sent`);
+}
+
+/** The canvas of a run that the operator has stored itself. Throws for a damaged text. */
+export function sentCanvasIn(packed: string): Canvas {
+  const decoded = decodeSentCanvas(unpacked(packed));
+  if (!decoded.ok) throw new Error(`the canvas ${decoded.error}`);
+  return decoded.value;
 }
 
 /** Empty for a damaged text. */

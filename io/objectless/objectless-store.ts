@@ -1,4 +1,5 @@
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { SmallRunStore } from './small-run-store.ts';
 
 /** `Failed` has every end but success. */
 export const shelves = ['Live', 'Succeeded', 'Failed'] as const;
@@ -20,9 +21,18 @@ export interface ShelvedRun {
   readonly run: ObjectlessRun;
 }
 
+export interface ShelfMark {
+  readonly atMs: number;
+  readonly name: string;
+}
+
+export function oldestFirst(one: ShelfMark, other: ShelfMark): number {
+  return one.atMs - other.atMs || Number(one.name > other.name) - Number(one.name < other.name);
+}
+
 export interface ShelfPage {
   /** The last run of the page before. */
-  readonly after?: { readonly atMs: number; readonly name: string } | undefined;
+  readonly after?: ShelfMark | undefined;
   readonly most: number;
 }
 
@@ -43,6 +53,8 @@ export type ObjectlessWrite =
   | { readonly is: 'Add'; readonly run: ObjectlessRun; readonly apart?: string | undefined }
   /** Makes a run live, whatever the store has of it. */
   | { readonly is: 'Restore'; readonly run: ObjectlessRun }
+  /** Makes a live run of a small one. Refused unless that has this state. */
+  | { readonly is: 'TakeOver'; readonly run: ObjectlessRun; readonly state: string }
   /** Replaces what may change of a live run. */
   | { readonly is: 'Change'; readonly run: ObjectlessRun }
   /** Moves a run to the shelf for its end. */
@@ -78,16 +90,28 @@ export interface ShelfBounds {
 /** So many runs are dropped in one call, so that Redis is not held up. */
 export const droppedAtOnce = 500;
 
+/** So many of the ended runs that are owed a Workflow are named at one look. */
+export const owedAtOnce = 50;
+
+export interface ShelfLook {
+  readonly revision: string;
+  /** Empty unless an operator has taken the small runs over. */
+  readonly smallRevision: string;
+  /** Some of the open requests. */
+  readonly asked: readonly Asked[];
+  /** The names of the oldest ended runs that are owed a Workflow. */
+  readonly owed: readonly string[];
+}
+
 /** The operator's side. Only one operator writes: each change names the revision on which it builds. */
-export interface ObjectlessStore extends ObjectlessReader {
+export interface ObjectlessStore extends ObjectlessReader, SmallRunStore {
   /** Tells the stores of two namespaces apart that have had the same name. */
   readonly namespaceUid?: string;
-  /** The live runs, the oldest first. If the store changes meanwhile, the revision is outdated. */
+  /** The live runs that are not small, the oldest first. If the store changes meanwhile, the revision is outdated. */
   load(): Promise<{ readonly revision: string; readonly runs: readonly ObjectlessRun[] }>;
-  /** Makes all writes in their order, or none. Gives the indexes of the refused `Add`s. */
+  /** Makes all writes in their order, or none. Gives the indexes of the refused ones. */
   write(change: ObjectlessChange): Promise<{ readonly refused: readonly number[] } | 'Outdated'>;
-  /** The revision, and some of the open requests. */
-  look(): Promise<{ readonly revision: string; readonly asked: readonly Asked[] }>;
+  look(): Promise<ShelfLook>;
   /** Drops the oldest ended runs beyond the bounds, and expired ones, with their tasks. Gives their number. */
   trim(bounds: ShelfBounds): Promise<number>;
   /** The UIDs of all runs, live or ended. */

@@ -6,8 +6,14 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** The head of a run has everything that changes, and that lists show. Its spec, with the canvas, is written once. */
 export function headText(run: ObjectlessRun): string {
-  const spec = Object.fromEntries(mutableSpecKeys.map((key) => [key, (run.spec as Fields)[key]]));
-  return stringifyJson({ ...run, spec });
+  return stringifyJson(abridged(run));
+}
+
+/** The run with only those keys of its spec that may change. */
+export function abridged(run: ObjectlessRun): ObjectlessRun {
+  const spec: Record<string, unknown> = {};
+  for (const key of mutableSpecKeys) if (key in (run.spec as Fields)) spec[key] = (run.spec as Fields)[key];
+  return { ...run, spec };
 }
 
 export function specText({ spec }: ObjectlessRun): string {

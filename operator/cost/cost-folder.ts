@@ -85,11 +85,8 @@ export class CostFolder {
       },
       holdsOf: (pool) => heldPods.of(`${namespace}/${pool}`),
       rememberedOf: (run) => runCosts.rememberedOf(namespace, run),
-      startOfRun: (run) => Date.parse(runCosts.get(namespace, run)?.startedAt ?? '') || undefined,
-      isLive: (run) => {
-        const known = runCosts.get(namespace, run);
-        return known === undefined ? isNew : known.endedAtMs === undefined;
-      },
+      startOfRun: (run) => runCosts.lifeOf(namespace, run)?.startMs || undefined,
+      isLive: (run) => runCosts.lifeOf(namespace, run)?.isLive ?? isNew,
     };
   }
 

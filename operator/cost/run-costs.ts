@@ -36,7 +36,7 @@ export interface DrivenFacts {
 
 export interface RunCostsDeps {
   readonly reflectors: Pick<Reflectors, 'workflows'>;
-  readonly objectless: Pick<ObjectlessRuns, 'subscribe'>;
+  readonly objectless: Pick<ObjectlessRuns, 'subscribe' | 'smallRun'>;
   readonly nowMs: () => number;
   /** Whether pools have pods whose time is not wholly booked. */
   readonly hasPods: (namespace: string) => boolean;
@@ -72,6 +72,14 @@ export class RunCosts {
 
   get(namespace: string, run: string): CostedRun | undefined {
     return this.#runs.get(`${namespace}/${run}`);
+  }
+
+  /** When a run began, and whether it goes on. Undefined if it is not known. */
+  lifeOf(namespace: string, run: string): { readonly startMs: number; readonly isLive: boolean } | undefined {
+    const known = this.get(namespace, run);
+    if (known !== undefined) return { startMs: Date.parse(known.startedAt), isLive: known.endedAtMs === undefined };
+    const small = this.#deps.objectless.smallRun(run, namespace);
+    return small && { startMs: small.begunAtMs, isLive: true };
   }
 
   /** For `next`, a status that is written anyway. If it ends the run and is not settled, `CostWriter` settles it. */

@@ -2,17 +2,18 @@ import { createHash } from 'node:crypto';
 import type { Log } from '#core/base/log.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { comparableTo, expectedSeconds, pastTimesOf, reachedBy, type PastTimes } from '#core/history/expected-end.ts';
-import { pastDetails, pastSummary } from '#core/history/past-run.ts';
+import { pastDetails, pastSummary, type EndedRun } from '#core/history/past-run.ts';
 import { shapeOf } from '#core/history/run-shape.ts';
 import { stepTimesOf } from '#core/history/step-times.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
+import type { RunIdentity } from '#core/workflow/publish/message.ts';
 import { tickMs } from '#core/workflow/state/slots.ts';
 import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type {
-  addPastRun,
+  addPastRuns,
   HistoryBounds,
   HistoryPlace,
   NewPastRun,
@@ -28,7 +29,7 @@ import { KnownTimes } from './known-times.ts';
 export interface RunHistoryOptions {
   readonly client: KubeClient;
   readonly connections: { get(ref: ConnectionRef): ConnectionState };
-  readonly store: { readonly add: typeof addPastRun; readonly times: typeof readPastTimes };
+  readonly store: { readonly add: typeof addPastRuns; readonly times: typeof readPastTimes };
   readonly bounds: HistoryBounds;
   /** Whether runs are to be copied to PostgreSQL (`maintenance/copy-past-runs.ts`). */
   readonly areCopied: boolean;
@@ -37,6 +38,13 @@ export interface RunHistoryOptions {
   readonly log: Log;
   readonly nowMs: () => number;
 }
+
+export interface EndedWorkflow extends Omit<EndedRun, 'times'> {
+  readonly identity: RunIdentity;
+}
+
+/** Only the times of the last ten runs with the same steps are kept, so a flood of runs gives no more in a second. */
+const TIMED_A_SECOND = 10;
 
 /** How long the UID of a namespace is used. Nobody deletes one, makes it again and ends a run in it sooner. */
 const UID_MS = 5_000;
@@ -52,6 +60,7 @@ export class RunHistory {
   /** Runs with the same steps that begin together share one reading. */
   readonly #readings = new Map<string, Promise<readonly PastTimes[]>>();
   readonly #failingSinceMs = new Map<string, number>();
+  #timed = { second: 0, counts: new Map<string, number>() };
 
   constructor(options: RunHistoryOptions) {
     this.#options = options;
@@ -99,13 +108,14 @@ export class RunHistory {
    * `Later`: its Redis did not take the record, so the caller comes back in a moment.
    */
   async add(workflow: Workflow, status: WorkflowStatus, driver: RunDriver): Promise<'Done' | 'Later'> {
-    const { store, bounds, areCopied, timesStepsIn, log, nowMs } = this.#options;
+    const { bounds, log, nowMs } = this.#options;
     const [uid, { namespace, name }] = [runUidOf(workflow), workflow.metadata];
     if (bounds.maxRuns === 0) return 'Done';
     try {
       const place = await this.#placeOf({ namespace, name: workflow.status?.home?.connection ?? '' });
-      const record = (): NewPastRun => recordOf(workflow, status, driver, timesStepsIn?.(namespace) === true);
-      if (place !== undefined) await store.add(place, { ...record(), isCopied: areCopied }, bounds);
+      const { view, identity } = driver.run;
+      const queueOf = reportOf(driver).queueOf ?? (() => undefined);
+      await this.#store(place, [{ workflow, status, view, identity, queueOf }]);
     } catch (error) {
       const sinceMs = this.#failingSinceMs.get(uid) ?? nowMs();
       this.#failingSinceMs.set(uid, sinceMs);
@@ -115,9 +125,62 @@ export class RunHistory {
     return 'Done';
   }
 
+  /** Records runs of one connection that have ended together. Rejects if it may help to try again. */
+  async addAll(runs: readonly EndedWorkflow[]): Promise<void> {
+    const [first] = runs;
+    if (first === undefined || this.#options.bounds.maxRuns === 0) return;
+    const { namespace } = first.workflow.metadata;
+    try {
+      await this.#store(await this.#placeOf({ namespace, name: first.status.home?.connection ?? '' }), runs);
+    } catch (error) {
+      if (mayHelpToWait(error, 0)) throw error;
+      this.#options.log.warn({ err: error, namespace, runs: runs.length }, 'runs end without a record in the history');
+    }
+  }
+
   forget(uid: string): void {
     this.#past.forget(uid);
     this.#failingSinceMs.delete(uid);
+  }
+
+  async #store(place: HistoryPlace | undefined, runs: readonly EndedWorkflow[]): Promise<void> {
+    const { store, bounds, areCopied: isCopied } = this.#options;
+    if (place !== undefined)
+      await store.add(
+        place,
+        runs.map((run) => ({ ...this.#recordOf(run), isCopied })),
+        bounds,
+      );
+  }
+
+  #recordOf(run: EndedWorkflow): NewPastRun {
+    const { workflow, status, view, identity } = run;
+    const times = new TaskTimes(view.plan, view.state, identity.roundsAt);
+    const ended = { ...run, times };
+    const shape = this.#timedShapeOf(run);
+    const timesSteps = shape !== undefined && this.#options.timesStepsIn?.(workflow.metadata.namespace) === true;
+    const steps = timesSteps ? { steps: stepTimesOf(view, times) } : {};
+    return {
+      summary: pastSummary(ended),
+      details: pastDetails(ended),
+      // `finishedAt` has whole seconds, and runs are listed in the order in which they ended.
+      endedAtMs: Math.max(Date.parse(status.finishedAt ?? ''), view.state.begunAtMs + times.lastEnd * tickMs),
+      timed: shape === undefined ? undefined : { shape, times: { ...pastTimesOf(view, times), ...steps } },
+    };
+  }
+
+  /** Undefined if the times of the run are not to be kept. */
+  #timedShapeOf({ workflow, status, view, identity }: EndedWorkflow): string | undefined {
+    // Only the last ten runs are kept, so a run without any work would push out one that tells something.
+    if (status.state !== 'Succeeded' || identity.round > 0 || status.cached === status.total) return undefined;
+    const [second, key] = [
+      Math.floor(this.#options.nowMs() / 1_000),
+      `${workflow.metadata.namespace} ${shapeOf(view.plan) ?? ''}`,
+    ];
+    if (second !== this.#timed.second) this.#timed = { second, counts: new Map() };
+    const count = this.#timed.counts.get(key) ?? 0;
+    this.#timed.counts.set(key, count + 1);
+    return count < TIMED_A_SECOND ? digestOf(view.plan) : undefined;
   }
 
   async #read(ref: ConnectionRef, shape: string): Promise<readonly PastTimes[] | undefined> {
@@ -154,24 +217,6 @@ export class RunHistory {
 export function mayHelpToWait(error: unknown, failingForMs: number): boolean {
   const isRefused = error instanceof BrokerUnavailable && (error.isForbidden || error.isRefusal);
   return !isRefused && failingForMs < GIVE_UP_MS;
-}
-
-function recordOf(workflow: Workflow, status: WorkflowStatus, driver: RunDriver, timesSteps: boolean): NewPastRun {
-  const { view, identity } = driver.run;
-  const times = new TaskTimes(view.plan, view.state, identity.roundsAt);
-  const { queueOf } = reportOf(driver);
-  const ended = { workflow, status, view, times, queueOf: queueOf ?? (() => undefined) };
-  // Only the last ten runs are kept, so a run without any work would push out one that tells something.
-  const tellsTimes = status.state === 'Succeeded' && identity.round === 0 && status.cached !== status.total;
-  const shape = tellsTimes ? digestOf(view.plan) : undefined;
-  const steps = timesSteps && shape !== undefined ? { steps: stepTimesOf(view, times) } : {};
-  return {
-    summary: pastSummary(ended),
-    details: pastDetails(ended),
-    // `finishedAt` has whole seconds, and runs are listed in the order in which they ended.
-    endedAtMs: Math.max(Date.parse(status.finishedAt ?? ''), driver.run.begunAtMs + times.lastEnd * tickMs),
-    timed: shape === undefined ? undefined : { shape, times: { ...pastTimesOf(view, times), ...steps } },
-  };
 }
 
 function digestOf(plan: Plan): string | undefined {

@@ -41,10 +41,10 @@ export const readDepths: Job = (deps) => {
 };
 
 async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthReading> {
-  const { reflectors, engines, timers, telemetry, ports } = deps;
+  const { reflectors, engines, objectless, timers, telemetry, ports } = deps;
   const { ref } = connection;
   // The engine is asked before the broker. A task that is sent in between is counted twice instead of not at all.
-  const [held, scheduled] = [engines.held(ref), engines.scheduled(ref)];
+  const [held, scheduled] = objectless.isLoaded(ref) ? [engines.held(ref), engines.scheduled(ref)] : [];
   const podUids = reflectors.pods.group(ref.namespace).flatMap(({ metadata }) => metadata.uid ?? []);
   const begunAtMs = timers.nowMs();
   const reading = await ports.readDepths(connection, { queues: wireNamesOf(reflectors, ref), podUids, held });

@@ -64,7 +64,8 @@ function unwantedOf(
   return new Set(
     ids.filter((id) => {
       const run48 = decodeTaskId(id)?.run48;
-      return run48 !== undefined && !wanted.has(run48);
+      if (run48 === undefined || wanted.has(run48)) return false;
+      return objectless.smallRun(run48) === objectless.smallRun(run48, namespace);
     }),
   );
 }

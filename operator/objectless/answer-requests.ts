@@ -1,6 +1,8 @@
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
 import type { Asked, ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import { cancelExit, wantedExit } from '../small-runs/small-exits.ts';
+import type { SmallRuns } from '../small-runs/small-runs.ts';
 import { askedSpec, withSpec, withWanted } from './changed-run.ts';
 import type { LiveShelf } from './live-shelf.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
@@ -9,6 +11,8 @@ interface Place extends Pick<ObjectlessOptions, 'client' | 'reflectors'> {
   readonly namespace: string;
   readonly shelf: LiveShelf;
   readonly store: ObjectlessStore;
+  /** Undefined while the small runs are being read. */
+  readonly small: SmallRuns | undefined;
 }
 
 /** Does what users have asked of runs. Of several requests for one run, only the first is answered in one call. */
@@ -22,6 +26,7 @@ async function answer({ name, request }: Asked, place: Place): Promise<void> {
   const { shelf, store } = place;
   const wasLive = shelf.runs.has(name);
   const ended = wasLive ? undefined : await store.read(name);
+  if (ended?.objectless.isSmall === true) return askSmall({ name, request }, place);
   if (!wasLive && ended === undefined) await passToWorkflow({ name, request }, place);
   let isDone = true;
   const changing = shelf.change(name, (live) => {
@@ -35,6 +40,13 @@ async function answer({ name, request }: Asked, place: Place): Promise<void> {
     return patch && { is, run: withSpec(run, patch) };
   });
   await Promise.all([changing, shelf.change(name, () => (isDone ? { is: 'Answer', name, request } : undefined))]);
+}
+
+/** A small run takes the change along to the engine. The request stays until the run is there, or has ended. */
+async function askSmall({ name, request }: Asked, { small, shelf }: Place): Promise<void> {
+  const run = small?.roll.byName.get(name);
+  if (request === 'Retry') await shelf.change(name, () => ({ is: 'Answer', name, request }));
+  else if (run !== undefined) small?.leave(run, request === 'Cancel' ? cancelExit : wantedExit);
 }
 
 /** The run has got its Workflow since it was asked. */

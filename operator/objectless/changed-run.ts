@@ -28,6 +28,12 @@ export function withWanted(run: ObjectlessRun, isWanted: boolean): ObjectlessRun
   return changed(run, { objectless: { ...run.objectless, isWanted } });
 }
 
+/** The API server has refused its Workflow. A quota may have room later, so a run that is owed one stays so. */
+export function withRefusal(run: ObjectlessRun, why: string): ObjectlessRun {
+  const isOwed = run.objectless.isOwed === true && why.includes('exceeded quota');
+  return changed(run, { objectless: { ...run.objectless, isWanted: false, isOwed } });
+}
+
 /** The change of the spec that does what was asked. Undefined if there is nothing to do. */
 export function askedSpec(workflow: Workflow, request: Exclude<ObjectlessRequest, 'Workflow'>): object | undefined {
   const { cancel, retryFailed } = settingsOf(workflow);

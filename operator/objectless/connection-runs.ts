@@ -3,12 +3,12 @@ import { limits } from '#core/base/limits.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import { canvasDefaults } from '#core/resources/task-queue.ts';
-import type { Slots } from '#core/workflow/state/slots.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { droppedAtOnce, type ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { ConnectionRef, OpenConnection } from '../connections/connection-state.ts';
 import { isLive, ttlMsOf } from '../controllers/workflow/workflow-settings.ts';
 import { queuesOf } from '../observed/routed-queue.ts';
+import { SmallConnection, type SmallConnectionOptions } from '../small-runs/small-connection.ts';
 import { Allowance } from './allowance.ts';
 import { answerRequests } from './answer-requests.ts';
 import { withWanted } from './changed-run.ts';
@@ -16,15 +16,17 @@ import { HandOvers } from './hand-overs.ts';
 import { LiveShelf } from './live-shelf.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { newObjectlessUid, tagOf } from './objectless-uid.ts';
-import { WorkedTimes } from './worked-times.ts';
+import { WorkflowGrants } from './workflow-grants.ts';
 
 const lookEveryMs = 500;
+/** Two operators that both lead take the small runs from each other, and must not do so without a pause. */
+const reopenMs = 100;
 const looksBetweenTrims = 4;
 const looksBetweenSweeps = 120;
 
-export interface ConnectionListener {
+export interface ConnectionListener extends Pick<SmallConnectionOptions, 'smallMemory' | 'hasRoom' | 'onFewer'> {
   readonly onChange: (change: Change<ObjectlessRun>) => void;
-  /** Called when the live runs were read for the first time. */
+  /** Called when the live runs were read for the first time, and whenever the small ones were. */
   readonly onLoaded: () => void;
 }
 
@@ -34,15 +36,19 @@ export class ConnectionRuns {
   readonly tag: string;
   readonly shelf: LiveShelf;
   readonly handOvers: HandOvers;
+  readonly small: SmallConnection;
   readonly #options: ObjectlessOptions;
   readonly #listener: ConnectionListener;
-  readonly #worked = new WorkedTimes();
-  /** Each kind has its own, so that neither keeps the other from being seen. */
-  readonly #allowances = { failed: new Allowance(), long: new Allowance() };
+  readonly #grants: WorkflowGrants;
+  /** Long runs have their own, so that neither kind keeps the other from being seen. */
+  readonly #failedAllowance = new Allowance();
   #connection: OpenConnection | undefined;
   #namespaceUid: string | undefined;
   #isLoaded = false;
+  /** Whether the store has never had small runs. */
+  #lacksSmall = false;
   #looks = 0;
+  #isWoken = false;
   #isLooking = false;
   #isFailing = false;
   #isClosed = false;
@@ -59,10 +65,18 @@ export class ConnectionRuns {
     };
     this.shelf = new LiveShelf({ ...options, newRevision: () => this.newUid(), onChange });
     this.handOvers = new HandOvers(this.shelf, options);
+    this.#grants = new WorkflowGrants(ref, options, this);
+    const own = { shelf: this.shelf, newRevision: () => this.newUid(), onClosed: () => this.#lookLater(reopenMs) };
+    this.small = new SmallConnection({ ...options, ...listener, ...own });
   }
 
   get isLoaded(): boolean {
     return this.#isLoaded;
+  }
+
+  /** Whether the small runs are known too. */
+  get isWhole(): boolean {
+    return this.#isLoaded && (this.small.runs !== undefined || (this.#lacksSmall && !this.#takesCanvases()));
   }
 
   newUid(): string {
@@ -74,11 +88,13 @@ export class ConnectionRuns {
     if (connection === this.#connection) return;
     this.#connection = connection;
     this.shelf.store = undefined;
+    this.small.close();
     this.wake();
   }
 
-  /** Call it when a TaskQueue of the connection has changed. */
+  /** Call it when a TaskQueue of the connection has changed, and when its engine has opened. */
   wake(): void {
+    this.#isWoken = true;
     void this.#look();
   }
 
@@ -87,7 +103,7 @@ export class ConnectionRuns {
     const { nowMs, timers } = this.#options;
     await this.shelf.change(name, (run) => {
       if (run === undefined || isLive(run) || run.objectless.isWanted === true) return undefined;
-      if (hasFailed(run) && !this.handOvers.areRefused && this.#allowances.failed.take(timers.nowMs()))
+      if (hasFailed(run) && !this.handOvers.areRefused && this.#failedAllowance.take(timers.nowMs()))
         return { is: 'Change', run: withWanted(run, true) };
       return { is: 'End', run, expiresAtMs: nowMs() + (ttlMsOf(run) ?? 0) };
     });
@@ -97,16 +113,17 @@ export class ConnectionRuns {
     this.#isClosed = true;
     this.#stop();
     this.handOvers.close();
+    this.small.abandon();
     this.shelf.store = undefined;
   }
 
   async #look(): Promise<void> {
     if (this.#isLooking || this.#isClosed) return;
     const { log } = this.#options;
-    this.#isLooking = true;
+    [this.#isLooking, this.#isWoken] = [true, false];
     this.#stop();
     try {
-      this.#wantLongOnes();
+      this.#grants.look(this.small.runs);
       this.handOvers.goOn();
       const store = this.shelf.store ?? (await this.#open());
       if (store !== undefined) await this.#attend(store);
@@ -117,19 +134,28 @@ export class ConnectionRuns {
       this.#isFailing = true;
     }
     this.#isLooking = false;
-    this.#lookLater();
+    this.#lookLater(this.#wasWoken() && !this.#isFailing ? 0 : lookEveryMs);
   }
 
-  #lookLater(): void {
+  #wasWoken(): boolean {
+    return this.#isWoken;
+  }
+
+  #lookLater(ms: number): void {
+    this.#stop();
     const isNeeded = this.shelf.runs.size > 0 || (this.#connection !== undefined && this.#isUsed());
-    if (isNeeded && !this.#isClosed) this.#stop = this.#options.timers.after(lookEveryMs, () => void this.#look());
+    if (isNeeded && !this.#isClosed) this.#stop = this.#options.timers.after(ms, () => void this.#look());
   }
 
   /** A connection that never had such a run costs nothing. One without a TaskQueue is closed without notice, and then fails. */
   #isUsed(): boolean {
     const queues = queuesOf(this.#options.reflectors, this.ref);
     if (queues.length === 0 && this.#isFailing && this.#isLoaded && this.shelf.runs.size === 0) return false;
-    return !this.#isLoaded || this.shelf.revision !== '' || queues.some(({ spec }) => spec.canvases !== undefined);
+    return !this.#isLoaded || this.shelf.revision !== '' || !this.#lacksSmall || this.#takesCanvases();
+  }
+
+  #takesCanvases(): boolean {
+    return queuesOf(this.#options.reflectors, this.ref).some(({ spec }) => spec.canvases !== undefined);
   }
 
   async #open(): Promise<ObjectlessStore | undefined> {
@@ -137,7 +163,10 @@ export class ConnectionRuns {
     const store = connection && (await this.#options.storeOn(connection));
     if (store === undefined) return undefined;
     // A new namespace of the same name does not inherit the runs of the old one.
-    if (store.namespaceUid !== this.#namespaceUid) await this.shelf.abandon();
+    if (store.namespaceUid !== this.#namespaceUid) {
+      this.small.abandon();
+      await this.shelf.abandon();
+    }
     this.#namespaceUid = store.namespaceUid;
     if (connection !== this.#connection || this.#isClosed) return undefined;
     this.shelf.store = store;
@@ -152,37 +181,27 @@ export class ConnectionRuns {
       this.#listener.onLoaded();
     }
     if (!this.#isUsed()) return;
-    const { revision, asked } = await store.look();
+    const judge = this.small.runs?.look();
+    const { revision, smallRevision, asked, owed } = await store.look();
+    judge?.(smallRevision);
     if (revision !== shelf.revision) await shelf.agree();
-    if (shelf.revision === '') return;
+    await this.#openSmall(store, smallRevision);
+    if (shelf.revision === '' && this.#lacksSmall) return;
     this.#looks += 1;
     if (this.#looks % looksBetweenTrims === 0) await this.#trim(store);
     if (this.#looks % looksBetweenSweeps === 1) await this.#sweepApart(store);
-    await answerRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store });
+    await answerRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store, small: this.small.runs });
+    await this.#grants.payEnded(owed, store);
   }
 
-  /**
-   * Without a TaskQueue the next leader would not open the connection, so then every run gets its Workflow. If the API
-   * server answers that the namespace is going, the runs end.
-   */
-  #wantLongOnes(): void {
-    const { reflectors, timers } = this.#options;
-    const runs = [...this.shelf.runs.values()];
-    const long = this.#worked.look(runs, (uid) => this.#slotsOf(uid), timers.nowMs());
-    const isLeft = runs.length > 0 && queuesOf(reflectors, this.ref).length === 0;
-    for (const { objectless, metadata, status } of isLeft ? runs : long) {
-      if (objectless.isWanted === true || (!isLeft && status?.finishedAt !== undefined)) continue;
-      if (this.handOvers.areRefused || !this.#allowances.long.take(timers.nowMs())) return;
-      // After a failure the next look finds the run again.
-      this.shelf
-        .change(metadata.name, (run) => run && { is: 'Change', run: withWanted(run, true) })
-        .catch(() => undefined);
-    }
-  }
-
-  #slotsOf(uid: string): Slots | undefined {
-    const drivers = this.#options.engines.engines().map((engine) => engine.find(uid));
-    return drivers.find((driver) => driver !== undefined)?.run.view.state.slots;
+  async #openSmall(store: ObjectlessStore, revision: string): Promise<void> {
+    const { small } = this;
+    this.#lacksSmall = revision === '' && !small.remembersAny && small.runs === undefined;
+    if (this.isWhole || this.#connection === undefined || store !== this.shelf.store) return;
+    await small.open(this.#connection, store, () => store === this.shelf.store);
+    if (small.runs === undefined) return;
+    this.#lacksSmall = false;
+    this.#listener.onLoaded();
   }
 
   async #trim(store: ObjectlessStore): Promise<void> {

@@ -1,7 +1,7 @@
 import { errorText } from '#core/base/error-text.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { keyOf } from '#io/kube/object.ts';
-import { withWanted } from './changed-run.ts';
+import { withRefusal } from './changed-run.ts';
 import { makeWorkflow, passRunTo } from './hand-over.ts';
 import type { LiveShelf } from './live-shelf.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
@@ -37,6 +37,11 @@ export class HandOvers {
 
   get areRefused(): boolean {
     return this.#options.timers.nowMs() - this.#refusedAtMs < refusedForMs;
+  }
+
+  /** How many runs are on their way to a Workflow. */
+  get size(): number {
+    return this.#wanted.size;
   }
 
   isFrozen({ metadata }: ObjectlessRun): boolean {
@@ -117,7 +122,7 @@ export class HandOvers {
         { workflow: keyOf(run), why: made.why },
         'the API server refuses the Workflow; its run stays without one',
       );
-      await this.#shelf.change(name, (now) => now && { is: 'Change', run: withWanted(now, false) });
+      await this.#shelf.change(name, (now) => now && { is: 'Change', run: withRefusal(now, made.why) });
       return;
     }
     if (this.#wanted.get(name) !== uid || this.#isClosed) return;

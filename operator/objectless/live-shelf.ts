@@ -109,8 +109,7 @@ export class LiveShelf {
     const drafts = new Map<string, ObjectlessRun | undefined>();
     return batch.map(({ name, step }) => {
       const write = step(drafts.has(name) ? drafts.get(name) : this.#runs.get(name));
-      // Only the store knows whether it takes an `Add`.
-      if (write !== undefined && write.is !== 'Answer' && write.is !== 'Add') drafts.set(name, liveAfter(write));
+      if (write !== undefined && write.is !== 'Answer' && !mayBeRefused(write)) drafts.set(name, liveAfter(write));
       return write;
     });
   }
@@ -161,6 +160,11 @@ export class LiveShelf {
     else this.#runs.set(name, object);
     this.#options.onChange({ key: keyOf(known), ...(object && { object }), ...(previous && { previous }) });
   }
+}
+
+/** Only the store knows whether it takes these. */
+function mayBeRefused({ is }: ObjectlessWrite): boolean {
+  return is === 'Add' || is === 'TakeOver';
 }
 
 function liveAfter(write: Exclude<ObjectlessWrite, { is: 'Answer' }>): ObjectlessRun | undefined {

@@ -1,16 +1,20 @@
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
 import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import type { Config } from '../config.ts';
 import type { ConnectionRegistry } from '../connections/connection-registry.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import type { EngineRegistry } from '../engines/engine-registry.ts';
+import type { RunHistory } from '../history/run-history.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
 import type { HandOverDeps } from './hand-over.ts';
 
 export interface ObjectlessOptions extends HandOverDeps {
-  readonly reflectors: Pick<Reflectors, 'workflows' | 'taskQueues'>;
+  readonly reflectors: Pick<Reflectors, 'workflows' | 'taskQueues' | 'workerPools'>;
   readonly connections: Pick<ConnectionRegistry, 'get' | 'subscribe'>;
-  readonly engines: Pick<EngineRegistry, 'engines'>;
+  readonly engines: Pick<EngineRegistry, 'engines' | 'get' | 'onOpen'>;
+  readonly history: Pick<RunHistory, 'addAll'>;
+  readonly config: Pick<Config, 'memoryBytes' | 'showResults'>;
   readonly log: Log;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;

@@ -1,14 +1,18 @@
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
+import { secondsTimeOf } from '#core/base/iso-date.ts';
+import type { Canvas } from '#core/canvas/element.ts';
 import { isObjectless, objectlessOriginOf, type ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
+import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
-import { secondsTime } from '../conditions/condition-list.ts';
+import { emptyTally, SmallMemory, type QueueTally } from '../small-runs/small-tallies.ts';
+import type { SmallRun } from '../small-runs/small-run.ts';
 import { withSpec, withStatus } from './changed-run.ts';
 import { ConnectionRuns } from './connection-runs.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
@@ -24,7 +28,14 @@ export interface NewRun {
   readonly isWanted?: boolean;
   /** The length of its message. Default 0. */
   readonly bytes?: number;
+  /** Whether it was promised a Workflow for which its queue has no place now. Default false. */
+  readonly isOwed?: boolean;
+  /** The canvas, if it may be a small run. */
+  readonly small?: Canvas | undefined;
 }
+
+/** Each connection may hand so many runs to the engine. For more, all share a quarter of the operator's memory. */
+const engineRoom = { runs: 1_000, bytesOfRun: 32 * 1024 };
 
 /**
  * The live runs without an object, of all connections, for one term as leader. Controllers treat them as Workflows: they
@@ -33,15 +44,26 @@ export interface NewRun {
 export class ObjectlessRuns {
   readonly #options: ObjectlessOptions;
   readonly #connections = new Map<string, ConnectionRuns>();
+  readonly #byNamespace = new Map<string, readonly ConnectionRuns[]>();
   /** Where each live run is, by its key. */
   readonly #places = new Map<string, ConnectionRuns>();
   readonly #listeners = new Set<(change: Change<ObjectlessRun>) => void>();
   readonly #loadListeners = new Set<(ref: ConnectionRef) => void>();
+  readonly #fewerListeners = new Set<(queueKey: string) => void>();
+  readonly #smallMemory: SmallMemory;
   readonly #stops: readonly (() => void)[];
 
   constructor(options: ObjectlessOptions) {
     this.#options = options;
+    this.#smallMemory = new SmallMemory(options.config.memoryBytes);
+    options.engines.onOpen(({ ref }) => this.#connections.get(connectionKeyOf(ref))?.wake());
+    const reroute = ({ key, object, previous }: Change<KubeObject>): void => {
+      if (object?.metadata.generation === previous?.metadata.generation) return;
+      for (const { small } of this.#in(nameOf(key).namespace)) small.reroute();
+    };
     this.#stops = [
+      options.reflectors.taskQueues.subscribe(reroute),
+      options.reflectors.workerPools.subscribe(reroute),
       options.connections.subscribe((ref) => this.#connect(ref)),
       options.reflectors.taskQueues.subscribe(({ object, previous }) => {
         if (object === undefined || object.metadata.generation === previous?.metadata.generation) return;
@@ -67,8 +89,45 @@ export class ObjectlessRuns {
     return this.#places.size;
   }
 
+  /** Whether a live run has this key, small or not. */
   has(key: string): boolean {
-    return this.#places.has(key);
+    const { namespace, name } = nameOf(key);
+    return this.#places.has(key) || this.#in(namespace).some(({ small }) => small.runs?.has(name) === true);
+  }
+
+  /** Whether a run that came in this queue has the name, live or ended. Rejects when the store fails. */
+  async knows({ metadata: { namespace }, spec }: TaskQueue, name: string): Promise<boolean> {
+    const { store } = this.#connect({ namespace, name: spec.connection }).shelf;
+    if (store === undefined) throw new Error(`connection ${spec.connection} is not open`);
+    return (await store.read(name)) !== undefined;
+  }
+
+  /** The live small runs whose canvases came in this queue. No other method but `has` knows small runs. */
+  smallIn({ metadata: { namespace, name }, spec }: TaskQueue): Readonly<QueueTally> {
+    const place = this.#connections.get(connectionKeyOf({ namespace, name: spec.connection }));
+    return place?.small.runs?.roll.tallies.get(name) ?? emptyTally(name);
+  }
+
+  smallCounts(): readonly SmallRunCounts[] {
+    return [...this.#connections.values()].flatMap(({ ref: { namespace }, small }) =>
+      [...(small.runs?.roll.tallies.values() ?? [])].flatMap((tally) =>
+        tally.live > 0 ? [{ ...tally, namespace }] : [],
+      ),
+    );
+  }
+
+  /** The live small run whose tasks have these 48 bits in their ids. Default: of any namespace. */
+  smallRun(run48: string, namespace?: string): SmallRun | undefined {
+    const places = namespace === undefined ? [...this.#connections.values()] : this.#in(namespace);
+    return places
+      .map(({ small }) => small.runs?.find(run48))
+      .find((run) => run !== undefined && run.stage !== 'Passed');
+  }
+
+  /** Tells the key of a TaskQueue when one of its small runs has stopped running. */
+  onFewerSmall(listener: (queueKey: string) => void): () => void {
+    this.#fewerListeners.add(listener);
+    return () => this.#fewerListeners.delete(listener);
   }
 
   list(): ObjectlessRun[] {
@@ -81,9 +140,9 @@ export class ObjectlessRuns {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Whether the live runs of a connection are known. */
+  /** Whether the live runs of a connection are known, also the small ones. */
   isLoaded(ref: ConnectionRef): boolean {
-    return this.#connect(ref).isLoaded;
+    return this.#connect(ref).isWhole;
   }
 
   onLoaded(listener: (ref: ConnectionRef) => void): () => void {
@@ -93,11 +152,11 @@ export class ObjectlessRuns {
 
   /** Stores the run of a canvas, unless one with its name was stored before. Rejects when the store fails. */
   async add({ spec }: TaskQueue, added: NewRun): Promise<void> {
-    const { wanted, notes, apart, bytes = 0, isWanted = apart !== undefined } = added;
+    const { wanted, notes, apart, bytes = 0, isWanted = apart !== undefined, isOwed, small } = added;
     const { namespace = '', name } = wanted.metadata;
     const { connection, canvases: { workflowAfter = '0s' } = {} } = spec;
     const place = this.#connect({ namespace, name: connection });
-    const creationTimestamp = secondsTime(this.#options.nowMs());
+    const creationTimestamp = secondsTimeOf(this.#options.nowMs());
     const run: ObjectlessRun = {
       ...(wanted as Workflow),
       metadata: {
@@ -110,10 +169,11 @@ export class ObjectlessRuns {
       },
       objectless: {
         ...{ connection, notes, bytes, isWanted },
-        ...defined({ workflowAfterMs: parseDurationMs(workflowAfter) }),
+        ...defined({ isOwed: isOwed === true || undefined, workflowAfterMs: parseDurationMs(workflowAfter) }),
       },
     };
-    await place.shelf.change(name, () => ({ is: 'Add', run, apart }));
+    const admitted = small === undefined || isWanted ? undefined : place.small.admit(run, small, apart);
+    await (admitted ?? place.shelf.change(name, () => ({ is: 'Add', run, apart })));
   }
 
   /** Like `patchStatus` for an object: throws `Conflict` if the run has changed since it was read. */
@@ -161,11 +221,16 @@ export class ObjectlessRuns {
     for (const each of this.#connections.values()) each.close();
     this.#listeners.clear();
     this.#loadListeners.clear();
+    this.#fewerListeners.clear();
+  }
+
+  #in(namespace: string): readonly ConnectionRuns[] {
+    return this.#byNamespace.get(namespace) ?? [];
   }
 
   /** Undefined if that is not known. */
-  async #keptUnder(tag: string, kind: 'Live' | 'Any'): Promise<ReadonlySet<string> | undefined> {
-    const shelf = [...this.#connections.values()].find((each) => each.tag === tag)?.shelf;
+  async #keptUnder(tag: string, kind: 'Live' | 'Any'): Promise<Pick<ReadonlySet<string>, 'has'> | undefined> {
+    const { shelf, small } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
     const liveUids = (): string[] => [...(shelf?.runs.values() ?? [])].map(({ metadata }) => metadata.uid);
     const store = shelf?.store;
     if (shelf === undefined || store === undefined) {
@@ -176,7 +241,11 @@ export class ObjectlessRuns {
     }
     try {
       await shelf.agree();
-      return new Set([...liveUids(), ...(kind === 'Any' ? await store.uids() : [])]);
+      const runs = kind === 'Any' ? undefined : small?.runs;
+      const stored = runs === undefined ? await store.uids() : [];
+      const known = new Set([...liveUids(), ...stored]);
+      // A loop that has stopped knows no runs any more.
+      return { has: (uid) => known.has(uid) || (runs !== undefined && (runs.isClosed || runs.isLive(uid))) };
     } catch {
       // A store that fails must not keep the runs of other namespaces from being swept.
       return undefined;
@@ -197,7 +266,7 @@ export class ObjectlessRuns {
     const origin = object.status === undefined ? objectlessOriginOf(object) : undefined;
     if (origin === undefined) return false;
     const ref = { namespace: object.metadata.namespace, name: origin.connection };
-    return tagIn(origin.uid) === tagOf(ref) && !this.isLoaded(ref);
+    return tagIn(origin.uid) === tagOf(ref) && !this.#connect(ref).isLoaded;
   }
 
   #connect(ref: ConnectionRef): ConnectionRuns {
@@ -212,7 +281,14 @@ export class ObjectlessRuns {
         onLoaded: () => {
           for (const listener of this.#loadListeners) listener(ref);
         },
+        onFewer: (queue) => this.#fewerListeners.forEach((listener) => listener(`${ref.namespace}/${queue}`)),
+        smallMemory: this.#smallMemory,
+        hasRoom: (more) =>
+          place.shelf.runs.size + more <= engineRoom.runs ||
+          (this.size + more) * engineRoom.bytesOfRun <= this.#options.config.memoryBytes / 4,
       });
+    if (!this.#connections.has(connectionKeyOf(ref)))
+      this.#byNamespace.set(ref.namespace, [...this.#in(ref.namespace), place]);
     this.#connections.set(connectionKeyOf(ref), place);
     const state = this.#options.connections.get(ref);
     place.connect(state.state === 'Ready' ? state.connection : undefined);

@@ -1,6 +1,11 @@
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { slotBytes, slotStates, type Slots } from '#core/workflow/state/slots.ts';
 
+interface Timed {
+  readonly run: ObjectlessRun;
+  readonly slots: Slots | undefined;
+}
+
 interface Worked {
   readonly ms: number;
   /** When a task of the run was last seen running, if that was at the latest look. */
@@ -14,17 +19,16 @@ interface Worked {
 export class WorkedTimes {
   #worked = new Map<string, Worked>();
 
-  /** Returns the runs that have worked for long enough to get their Workflow. */
-  look(runs: Iterable<ObjectlessRun>, slotsOf: (uid: string) => Slots | undefined, nowMs: number): ObjectlessRun[] {
+  /** Returns those of the runs that have worked for long enough. Others keep their times while `isKnown` says so. */
+  look<T extends Timed>(runs: readonly T[], isKnown: (uid: string) => boolean, nowMs: number): T[] {
     const worked = new Map<string, Worked>();
-    const long: ObjectlessRun[] = [];
-    for (const run of runs) {
-      const { uid } = run.metadata;
-      const { ms = 0, runningAtMs = nowMs } = this.#worked.get(uid) ?? {};
-      const next = hasRunning(slotsOf(uid)) ? { ms: ms + nowMs - runningAtMs, runningAtMs: nowMs } : { ms };
-      worked.set(uid, next);
-      if (next.ms > 0 && next.ms >= (run.objectless.workflowAfterMs ?? 0)) long.push(run);
-    }
+    for (const [uid, { ms }] of this.#worked) if (ms > 0 && isKnown(uid)) worked.set(uid, { ms });
+    const long = runs.filter(({ run: { metadata, objectless }, slots }) => {
+      const { ms = 0, runningAtMs = nowMs } = this.#worked.get(metadata.uid) ?? {};
+      const next = hasRunning(slots) ? { ms: ms + nowMs - runningAtMs, runningAtMs: nowMs } : { ms };
+      worked.set(metadata.uid, next);
+      return next.ms > 0 && next.ms >= (objectless.workflowAfterMs ?? 0);
+    });
     this.#worked = worked;
     return long;
   }

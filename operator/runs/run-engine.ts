@@ -1,9 +1,11 @@
 import type { Plan } from '#core/canvas/plan.ts';
+import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { foundRun } from './recovery/found-run.ts';
 import { ClientRevokes } from './given-ids/client-revokes.ts';
 import { GivenIds } from './given-ids/given-ids.ts';
 import { translatingPorts } from './given-ids/translating-ports.ts';
+import { guestsInWindow, type GuestRuns, type Host } from './guest-runs.ts';
 import { StoreClock } from './ports/store-clock.ts';
 import { Listening } from './listening.ts';
 import { LiveRun } from './run/live-run.ts';
@@ -66,12 +68,16 @@ export class RunEngine {
    * open.
    */
   #untaken: Set<string> | undefined;
+  #guests: GuestRuns | undefined;
   #isClosed = false;
 
   constructor(plainPorts: RunPorts) {
     const ports = translatingPorts(plainPorts, this.#givenIds);
     this.#ports = ports;
-    this.#revokes = new ClientRevokes(ports, this.#byUid);
+    this.#revokes = new ClientRevokes(ports, () => [
+      ...[...this.#byUid.values()].filter(({ stopped }) => stopped === undefined),
+      ...(this.#guests?.watched() ?? []),
+    ]);
     this.#shards = new Shards(ports.store);
     this.#storeClock = new StoreClock(ports.store, ports.clock);
     this.#window = new Window({
@@ -79,6 +85,7 @@ export class RunEngine {
       capacityOf: ports.capacityOf,
       onRoom: (uids) => {
         for (const uid of uids) this.#byUid.get(uid)?.schedule();
+        if (uids.includes(guestsInWindow)) this.#guests?.noteRoom();
       },
     });
     this.#sharedCalls = new SharedCalls({
@@ -86,8 +93,27 @@ export class RunEngine {
       wake: (uid) => this.#byUid.get(uid)?.schedule(),
       hasAllRuns: () => this.#untaken?.size === 0,
     });
-    this.#listening = new Listening(ports, { drivers: this.#byRun48, storeClock: this.#storeClock });
+    this.#listening = new Listening(ports, {
+      drivers: this.#byRun48,
+      guests: () => this.#guests,
+      storeClock: this.#storeClock,
+    });
     this.#listening.onSwept(() => this.#revokes.pursueSoon());
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  get host(): Host {
+    return {
+      ...this.#ports,
+      ...{ window: this.#window, givenIds: this.#givenIds, storeClock: this.#storeClock, shards: this.#shards },
+      listeningFor: (router) => this.#listening.listeningFor(router),
+      hasRun: (uid) => this.has(uid),
+      welcome: (guests) => (this.#guests = guests),
+      sweepSoon: () => this.#listening.sweepSoon(),
+    };
   }
 
   /** Takes all shards, also from another operator, and begins to listen for results. Throws `RunStoreUnavailable`. */
@@ -111,6 +137,7 @@ export class RunEngine {
       ]),
     );
     this.#isClosed = true;
+    this.#guests?.close();
     this.#listening.close();
     this.#window.close();
     this.#revokes.close();
@@ -136,7 +163,8 @@ export class RunEngine {
     if (begun === undefined) return undefined;
     const { run: key, stored, isNew, losses } = begun;
     if (this.#isClosed) throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run began`);
-    if (!isNew) this.#listening.sweepSoon();
+    if (!isNew) this.#listening.sweepSoon('Own');
+    const heard = this.#heardAsGuest(order.uid, stored.head.round);
     const { plan, router, settings, notesRounds } = order;
     const shared = { window: this.#window, room: this.#listening.room, narrowTurns: this.#narrowTurns };
     const ports = {
@@ -159,7 +187,14 @@ export class RunEngine {
     this.#byUid.set(order.uid, driver);
     this.#untaken?.delete(order.uid);
     this.#scheduledTasks.noteChange(driver);
+    heard.forEach((observation) => driver.observe(observation));
     return driver;
+  }
+
+  /** Guests are always in their first round. */
+  #heardAsGuest(uid: string, round: number): readonly Observation[] {
+    const heard = this.#guests?.passOn(uid) ?? [];
+    return round === 0 ? heard : [];
   }
 
   drivers(): Iterable<RunDriver> {
@@ -186,7 +221,9 @@ export class RunEngine {
   /** Tasks whose time has not come, by queue. Undefined until all earlier runs were taken over. */
   scheduled(): ReadonlyMap<string, number> | undefined {
     if (this.#untaken === undefined || this.#untaken.size > 0) return undefined;
-    return this.#scheduledTasks.count();
+    const counts = new Map(this.#scheduledTasks.count());
+    for (const [queue, count] of this.#guests?.scheduled() ?? []) counts.set(queue, count + (counts.get(queue) ?? 0));
+    return counts;
   }
 
   /** Takes in a reading of the broker: for each queue, the messages that no worker has claimed, whoever sent them. */

@@ -20,6 +20,12 @@ const shared: Readonly<Record<string, string>> = {
 const ofTypeScript: Readonly<Record<string, string>> = {
   readDepths: 'io/brokers/redis/depths/read-depths.lua',
   ring: 'io/brokers/redis/ring.lua',
+  writeObjectless: 'io/objectless/redis/write.lua',
+  writeSmall: 'io/objectless/redis/write-small.lua',
+  trimObjectless: 'io/objectless/redis/trim.lua',
+  askObjectless: 'io/objectless/redis/ask.lua',
+  readObjectless: 'io/objectless/redis/read.lua',
+  addPastRuns: 'io/history/redis/add-past-runs.lua',
   sendFromClient: 'io/brokers/redis/send-from-client.lua',
 };
 

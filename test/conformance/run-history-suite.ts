@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PastSummary } from '#core/history/past-run.ts';
 import { latestFirst, type HistoryStore } from '#io/history/history-store.ts';
-import { addPastRun, type HistoryPlace } from '#io/history/redis/redis-history.ts';
+import { addPastRuns, type HistoryPlace } from '#io/history/redis/redis-history.ts';
 
 export const day = 86_400_000;
 
@@ -23,7 +23,7 @@ export async function addToPlace(place: HistoryPlace, run: Ended, maxRuns = 2_00
   const { endedAtMs, seconds, isCopied = false } = run;
   const timed = seconds === undefined ? undefined : { shape: 's', times: { seconds, ends: {} } };
   const bounds = { maxRuns, maxAgeMs: 30 * day };
-  await addPastRun(place, { ...partsOf(run), endedAtMs, timed, isCopied }, bounds);
+  await addPastRuns(place, [{ ...partsOf(run), endedAtMs, timed, isCopied }], bounds);
 }
 
 export async function uidsIn(store: HistoryStore, most = 500): Promise<readonly string[]> {

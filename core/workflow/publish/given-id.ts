@@ -1,6 +1,7 @@
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import type { StepMember } from '../state/expanded-map.ts';
+import type { Slot } from '../state/slots.ts';
 
 /**
  * The `task_id` that a Celery client gave to a task. The id of the canvas' own message does not count, because the
@@ -28,4 +29,9 @@ function sentMembersOf(plan: Plan, { map, byMember }: TaskStep): number {
   const outer = plan.steps[map];
   if (outer?.kind !== 'Map') return 1;
   return byMember?.ids?.length ?? (outer.over.from === 'Range' ? outer.over.stop : 0);
+}
+
+/** Whether the task's worker has stored a SUCCESS under the given id. */
+export function isUsualEnd({ state, given, attempt }: Slot): boolean {
+  return state === 'Succeeded' && given === true && attempt === 0;
 }

@@ -1,13 +1,13 @@
 import type { Redis } from 'ioredis';
 import { parsePastTimes, type PastTimes } from '#core/history/expected-end.ts';
 import { encodePast, parseSummary, type PastDetails, type PastSummary } from '#core/history/past-run.ts';
+import { addPastRunsLua } from '../../brokers/lua-scripts.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { KeptCosts } from '../../cost/kept-costs.ts';
 import { pastWithCosts } from '../../cost/with-costs.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { latestFirst, type HistoryStore, type PastRunKey } from '../history-store.ts';
 import { historyKeys, uncopiedName } from './history-keys.ts';
-import { historyScript } from './history-script.ts';
 import { packDetails, unpackDetails } from './packed-details.ts';
 
 /** Where the ended runs of a namespace are kept. */
@@ -38,24 +38,26 @@ export interface NewPastRun {
 /** How many different shapes of runs are remembered in each namespace. */
 const mostShapes = 1_000;
 
-const script = redisScript(historyScript);
+const script = redisScript(addPastRunsLua);
 
-/** Adds a run, or replaces it. Throws `BrokerUnavailable`. */
-export async function addPastRun(place: HistoryPlace, run: NewPastRun, bounds: HistoryBounds): Promise<void> {
-  const { client, prefix, namespaceUid } = place;
-  const { summary, details, endedAtMs, timed, isCopied = false } = run;
-  const { uid } = summary;
+/** Adds runs, or replaces them. At most 500. Throws `BrokerUnavailable`. */
+export async function addPastRuns(
+  { client, prefix, namespaceUid }: HistoryPlace,
+  runs: readonly NewPastRun[],
+  { maxRuns, maxAgeMs }: HistoryBounds,
+): Promise<void> {
   const keys = historyKeys(prefix, namespaceUid);
+  const oldestMs = Math.max(...runs.map(({ endedAtMs }) => endedAtMs)) - maxAgeMs;
+  const texts = runs.flatMap(({ summary, details, endedAtMs, timed, isCopied = false }) => [
+    ...[summary.uid, endedAtMs, encodePast(summary), packDetails(details)],
+    ...[timed?.shape ?? '', timed === undefined ? '' : JSON.stringify(timed.times)],
+    isCopied ? uncopiedName({ uid: summary.uid, endedAtMs }) : '',
+  ]);
   await answered(
     script.run(
       client,
       [keys.ended, keys.runs, keys.details, keys.times, keys.shapes, keys.uncopied],
-      [
-        ...[uid, endedAtMs, encodePast(summary), packDetails(details)],
-        ...[bounds.maxRuns, endedAtMs - bounds.maxAgeMs, Math.ceil(bounds.maxAgeMs / 1_000), mostShapes],
-        ...[timed?.shape ?? '', timed === undefined ? '' : JSON.stringify(timed.times)],
-        isCopied ? uncopiedName({ uid, endedAtMs }) : '',
-      ],
+      [maxRuns, oldestMs, Math.ceil(maxAgeMs / 1_000), mostShapes, ...texts],
     ),
   );
 }

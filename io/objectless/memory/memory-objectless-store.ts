@@ -2,9 +2,10 @@ import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import {
   droppedAtOnce,
   endShelfOf,
+  oldestFirst,
+  owedAtOnce,
   rememberedMs,
   rememberedNames,
-  type Asked,
   type ObjectlessChange,
   type ObjectlessRequest,
   type ObjectlessStore,
@@ -14,40 +15,29 @@ import {
   type ShelfPage,
   type ShelvedRun,
 } from '../objectless-store.ts';
-import { headText, parseRun, specText } from '../objectless-text.ts';
-
-interface Entry {
-  readonly name: string;
-  readonly uid: string;
-  readonly head: string;
-  readonly spec: string;
-  readonly shelf: Shelf;
-  readonly atMs: number;
-  readonly expiresAtMs: number;
-}
-
-/** Everything that the store has. It is plain data, so `structuredClone` copies it. */
-export interface ObjectlessData {
-  revision: string;
-  readonly entries: Map<string, Entry>;
-  readonly taken: Map<string, number>;
-  readonly asked: Map<string, Asked>;
-  readonly apart: Map<string, string>;
-}
-
-export function noObjectlessData(): ObjectlessData {
-  return { revision: '', entries: new Map(), taken: new Map(), asked: new Map(), apart: new Map() };
-}
+import { abridged, headText, parseRun, specText } from '../objectless-text.ts';
+import { shownSmallRun } from '../shown-small-run.ts';
+import type { SmallAnswer, SmallRecord, SmallWrite } from '../small-run-store.ts';
+import { noObjectlessData, type Entry } from './objectless-data.ts';
+import { writeSmall, type SmallSurroundings } from './write-small.ts';
 
 /** Keeps runs without an object in memory. Replacing `data` is a loss of data. */
 export class MemoryObjectlessStore implements ObjectlessStore {
   data = noObjectlessData();
+  readonly #around: SmallSurroundings | undefined;
+
+  /** Only small runs need the other stores of their Redis. */
+  constructor(around?: SmallSurroundings) {
+    this.#around = around;
+  }
 
   list(shelf: Shelf, { after, most }: ShelfPage): Promise<readonly ShelvedRun[]> {
     const older = this.#on(shelf).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
     const page = older.toReversed().slice(0, most);
     return Promise.resolve(
-      page.flatMap(({ atMs, head }) => [parseRun(head) ?? []].flat().map((run) => ({ atMs, run }))),
+      page.flatMap((entry) =>
+        [this.#runIn(entry) ?? []].flat().map((run) => ({ atMs: entry.atMs, run: abridged(run) })),
+      ),
     );
   }
 
@@ -58,7 +48,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
 
   read(name: string): Promise<ObjectlessRun | undefined> {
     const entry = this.data.entries.get(name);
-    return Promise.resolve(parseRun(entry?.head, entry?.spec));
+    return Promise.resolve(entry && this.#runIn(entry));
   }
 
   apart(uid: string): Promise<string | undefined> {
@@ -74,7 +64,9 @@ export class MemoryObjectlessStore implements ObjectlessStore {
   }
 
   load(): ReturnType<ObjectlessStore['load']> {
-    const runs = this.#on('Live').flatMap(({ head, spec }) => parseRun(head, spec) ?? []);
+    const runs = this.#on('Live').flatMap(
+      ({ head, spec, state }) => (state === undefined && parseRun(head, spec)) || [],
+    );
     return Promise.resolve({ revision: this.data.revision, runs });
   }
 
@@ -89,7 +81,29 @@ export class MemoryObjectlessStore implements ObjectlessStore {
   }
 
   look(): ReturnType<ObjectlessStore['look']> {
-    return Promise.resolve({ revision: this.data.revision, asked: [...this.data.asked.values()] });
+    const { revision, smallRevision, asked, entries } = this.data;
+    const owed = [...entries.values()].filter(({ isOwed }) => isOwed === true).sort(oldestFirst);
+    const names = owed.slice(0, owedAtOnce).map(({ name }) => name);
+    return Promise.resolve({ revision, smallRevision, asked: [...asked.values()], owed: names });
+  }
+
+  writeSmall(write: SmallWrite): Promise<SmallAnswer> {
+    return Promise.resolve(writeSmall(this.data, write, this.#around));
+  }
+
+  listSmall(): ReturnType<ObjectlessStore['listSmall']> {
+    const names = this.#on('Live').flatMap(({ name, state }) => (state === undefined ? [] : [name]));
+    return Promise.resolve({ names, ledger: new Map(this.data.smallLedger) });
+  }
+
+  readSmall(names: readonly string[]): Promise<readonly (SmallRecord | undefined)[]> {
+    const { entries, apart } = this.data;
+    return Promise.resolve(
+      names.map((name) => {
+        const { uid = '', head = '', spec = '', state } = entries.get(name) ?? {};
+        return state === undefined ? undefined : { name, uid, head, spec, state, apart: apart.get(uid) ?? '' };
+      }),
+    );
   }
 
   trim({ nowMs, succeeded, failed, bytes }: ShelfBounds): Promise<number> {
@@ -126,19 +140,29 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     const { entries, taken, asked } = this.data;
     if (write.is === 'Answer') asked.delete(`${write.request} ${write.name}`);
     else if (write.is === 'Remove') for (const each of [entries, taken]) each.delete(write.name);
-    else if (write.is === 'Add' || write.is === 'Restore') return this.#add(write, nowMs);
-    else {
-      const known = entries.get(write.run.metadata.name);
-      const end = write.is === 'End' && { shelf: endShelfOf(write.run), atMs: nowMs, expiresAtMs: write.expiresAtMs };
-      if (known !== undefined) entries.set(known.name, { ...known, head: headText(write.run), ...end });
-    }
+    else if (write.is === 'Change' || write.is === 'End') this.#change(write, nowMs);
+    else return this.#add(write, nowMs);
     return true;
   }
 
-  #add(write: Extract<ObjectlessWrite, { is: 'Add' | 'Restore' }>, atMs: number): boolean {
+  #change(write: Extract<ObjectlessWrite, { is: 'Change' | 'End' }>, atMs: number): void {
+    const { run } = write;
+    const known = this.data.entries.get(run.metadata.name);
+    const isOwed = run.objectless.isOwed === true;
+    const end = write.is === 'End' && { shelf: endShelfOf(run), atMs, expiresAtMs: write.expiresAtMs, isOwed };
+    if (known !== undefined) this.data.entries.set(known.name, { ...known, head: headText(run), ...end });
+  }
+
+  #runIn({ state, ...entry }: Entry): ObjectlessRun | undefined {
+    if (state === undefined) return parseRun(entry.head, entry.spec);
+    return shownSmallRun({ ...entry, state }, this.#around?.nowMs() ?? entry.atMs);
+  }
+
+  #add(write: Extract<ObjectlessWrite, { is: 'Add' | 'Restore' | 'TakeOver' }>, atMs: number): boolean {
     const { entries, taken, apart } = this.data;
     const { name, uid } = write.run.metadata;
     if (write.is === 'Add' && (entries.has(name) || taken.has(name))) return false;
+    if (write.is === 'TakeOver' && entries.get(name)?.state !== write.state) return false;
     if (write.is === 'Add' && write.apart !== undefined) apart.set(uid, write.apart);
     const texts = { head: headText(write.run), spec: specText(write.run) };
     entries.set(name, { name, uid, ...texts, shelf: 'Live', atMs, expiresAtMs: Infinity });
@@ -150,8 +174,4 @@ export class MemoryObjectlessStore implements ObjectlessStore {
   #on(shelf: Shelf): readonly Entry[] {
     return [...this.data.entries.values()].filter((entry) => entry.shelf === shelf).sort(oldestFirst);
   }
-}
-
-function oldestFirst(one: Pick<Entry, 'atMs' | 'name'>, other: Pick<Entry, 'atMs' | 'name'>): number {
-  return one.atMs - other.atMs || Number(one.name > other.name) - Number(one.name < other.name);
 }

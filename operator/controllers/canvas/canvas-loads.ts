@@ -1,18 +1,29 @@
 import { limits } from '#core/base/limits.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
-import { canvasDefaults, type TaskQueue } from '#core/resources/task-queue.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
+import { freePlaces, isRunning } from '../../objectless/object-places.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { isLive } from '../workflow/workflow-settings.ts';
 import { largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
 import { deleteSurplus } from './delete-surplus.ts';
 import { KnownWorkflows } from './known-workflows.ts';
 
+export interface Room {
+  /** How many more canvases may be taken from the queue. */
+  readonly runs: number;
+  /** How many of them may get their Workflow at once. */
+  readonly places: number;
+}
+
 interface Load {
   running: number;
   live: number;
+  /** Live runs without an object that are getting a Workflow, and those that wait for a place for one. */
+  wanted: number;
+  owed: number;
   /** The size of the messages of runs without an object, unless their canvas is large. */
   bytes: number;
   /** The size of the large canvases. */
@@ -26,14 +37,15 @@ export class CanvasLoads {
   /** By the key of the TaskQueue. Objects are counted again after one of them has changed. */
   readonly #ofObjects = new Map<string, Promise<Load>>();
   readonly #ofObjectless = new Map<string, Load>();
+  readonly #deleting = new Map<string, 'Once' | 'Again'>();
 
   constructor(deps: ControllerDeps) {
     this.#deps = deps;
     this.workflows = new KnownWorkflows(deps.reflectors.workflows);
   }
 
-  /** How many more canvases may be taken from the queue. Also deletes its surplus of ended Workflows. */
-  async roomIn(queue: TaskQueue): Promise<number> {
+  /** Also has the queue's surplus of ended Workflows deleted. */
+  async roomIn(queue: TaskQueue): Promise<Room> {
     const key = keyOf(queue);
     const counting = this.#ofObjects.get(key) ?? this.#countObjects(queue);
     this.#ofObjects.set(key, counting);
@@ -41,9 +53,17 @@ export class CanvasLoads {
       this.recount(key);
       throw error;
     });
-    const { running, live, bytes, largeBytes } = this.#ofObjectless.get(key) ?? noLoad();
-    if (bytes >= limits.liveObjectlessBytes || objects.largeBytes + largeBytes >= limits.liveLargeCanvasBytes) return 0;
-    return Math.min(mostRunning(queue) - objects.running - running, limits.runningCanvases - objects.live - live);
+    const [own, small] = [this.#ofObjectless.get(key) ?? noLoad(), this.#deps.objectless.smallIn(queue)];
+    const { paused, canvases: { maxRunning = Infinity } = {} } = queue.spec;
+    const isFull =
+      own.bytes >= limits.liveObjectlessBytes || objects.largeBytes + own.largeBytes >= limits.liveLargeCanvasBytes;
+    const runs = Math.min(
+      maxRunning - objects.running - own.running - small.running,
+      limits.runningCanvases - objects.live - own.live,
+    );
+    // Runs that are owed a Workflow come first.
+    const places = own.owed + small.owed > 0 ? 0 : freePlaces(queue, objects) - own.wanted;
+    return { runs: paused === true || isFull ? 0 : runs, places };
   }
 
   /** Call it when a TaskQueue or one of its Workflow objects has changed. */
@@ -62,6 +82,8 @@ export class CanvasLoads {
     const load = this.#ofObjectless.get(key) ?? noLoad();
     load.running += isRunning(run) ? sign : 0;
     load.live += sign;
+    const waitsAs = isLive(run) ? waitingFor(run) : undefined;
+    if (waitsAs !== undefined) load[waitsAs] += sign;
     load.bytes += largeBytesOf(run) > 0 ? 0 : sign * (run.objectless.bytes ?? 0);
     load.largeBytes += sign * largeBytesOf(run);
     if (load.live === 0) this.#ofObjectless.delete(key);
@@ -71,14 +93,25 @@ export class CanvasLoads {
   async #countObjects(queue: TaskQueue): Promise<Load> {
     const key = keyOf(queue);
     const isOwn = (workflow: Workflow): boolean => queueKeyOf(workflow) === key;
-    await deleteSurplus(
-      queue,
-      this.#deps.reflectors.workflows.group(queue.metadata.namespace).filter(isOwn),
-      this.#deps,
-    );
+    void this.#deleteSurplus(queue, isOwn);
     const live = (await this.workflows.in(queue.metadata.namespace)).filter(isOwn).filter(isLive);
     const largeBytes = live.reduce((sum, each) => sum + largeBytesOf(each), 0);
-    return { running: live.filter(isRunning).length, live: live.length, bytes: 0, largeBytes };
+    return { ...noLoad(), running: live.filter(isRunning).length, live: live.length, largeBytes };
+  }
+
+  /** Canvases do not wait for it. Each deletion has the queue counted again, and with that its surplus. */
+  async #deleteSurplus(queue: TaskQueue, isOwn: (workflow: Workflow) => boolean): Promise<void> {
+    const [key, { reflectors, log, term }] = [keyOf(queue), this.#deps];
+    const isBusy = this.#deleting.has(key);
+    this.#deleting.set(key, 'Again');
+    while (!isBusy && this.#deleting.get(key) === 'Again' && !term.aborted) {
+      this.#deleting.set(key, 'Once');
+      await deleteSurplus(queue, reflectors.workflows.group(queue.metadata.namespace).filter(isOwn), this.#deps).catch(
+        (error: unknown) =>
+          term.aborted || log.warn({ taskQueue: key, err: error }, 'could not delete ended Workflows'),
+      );
+    }
+    if (!isBusy) this.#deleting.delete(key);
   }
 }
 
@@ -88,17 +121,11 @@ export function queueKeyOf(workflow: Workflow): string | undefined {
   return canvas && `${workflow.metadata.namespace}/${canvas.queue}`;
 }
 
-/** A run that only waits for a countdown or an eta needs no worker, so it keeps no other from running. */
-export function isRunning(workflow: Workflow): boolean {
-  return isLive(workflow) && workflow.status?.nextDueAt === undefined;
-}
-
-function mostRunning({ spec: { paused, canvases = {} } }: TaskQueue): number {
-  const { maxRunning, maxRunningObjectless } = canvasDefaults;
-  if (paused === true) return 0;
-  return canvases.maxRunning ?? (canvases.workflowAfter === undefined ? maxRunning : maxRunningObjectless);
+function waitingFor({ objectless }: ObjectlessRun): 'wanted' | 'owed' | undefined {
+  if (objectless.isWanted === true) return 'wanted';
+  return objectless.isOwed === true ? 'owed' : undefined;
 }
 
 function noLoad(): Load {
-  return { running: 0, live: 0, bytes: 0, largeBytes: 0 };
+  return { running: 0, live: 0, wanted: 0, owed: 0, bytes: 0, largeBytes: 0 };
 }

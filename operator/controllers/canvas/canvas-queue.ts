@@ -4,10 +4,11 @@ import { MOST_CANVASES } from '#io/brokers/canvas-broker.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { Requeue, RunningController } from '../../control/controller.ts';
+import { isRunning } from '../../objectless/object-places.ts';
 import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { isLive } from '../workflow/workflow-settings.ts';
-import { CanvasLoads, isRunning, queueKeyOf } from './canvas-loads.ts';
+import { CanvasLoads, queueKeyOf, type Room } from './canvas-loads.ts';
 import { CanvasPortsRegistry } from './canvas-ports.ts';
 import { takeCanvases, type Intake } from './take-canvas.ts';
 
@@ -37,9 +38,10 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
         const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
         const open = ports.get(ref);
         full.add(key);
+        const wasLoaded = objectless.isLoaded(ref);
         const room = await loads.roomIn(queue);
-        const isCounted = queue.spec.canvases?.workflowAfter === undefined || objectless.isLoaded(ref);
-        if (open === undefined || !isCounted || room <= 0 || signal.aborted) return undefined;
+        const isCounted = wasLoaded && objectless.isLoaded(ref);
+        if (open === undefined || !isCounted || room.runs <= 0 || signal.aborted) return undefined;
         full.delete(key);
         return takeSome(queue, { room, loads, wake: () => running?.enqueue(key) }, { ...open, ...memory, deps });
       },
@@ -62,18 +64,19 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
 
 async function takeSome(
   queue: TaskQueue,
-  { room, loads, wake }: { readonly room: number; readonly loads: CanvasLoads; readonly wake: () => void },
+  { room, loads, wake }: { readonly room: Room; readonly loads: CanvasLoads; readonly wake: () => void },
   intake: Intake,
 ): Promise<Requeue | undefined> {
-  const makesObjects = queue.spec.canvases?.workflowAfter === undefined;
-  const most = Math.min(room, makesObjects ? objectsAtOnce : MOST_CANVASES);
+  const hasPlaces = room.places > 0;
+  const makesObjects = hasPlaces && makesObjectsAtOnce(queue);
+  const most = Math.min(room.runs, makesObjects ? Math.min(room.places, objectsAtOnce) : MOST_CANVASES);
   const waiting = await intake.canvases.oldest(wireNameOf(queue), most);
   if (waiting.length === 0) {
     if (!makesObjects) intake.canvases.onMessage?.(wireNameOf(queue), wake);
     return lookAgain(queue, intake.deps);
   }
   try {
-    const taken = await takeCanvases(queue, waiting, intake);
+    const taken = await takeCanvases(queue, waiting, { ...intake, hasPlaces });
     if (taken.includes('Waits')) return { requeueAfterMs: lookAgainMs };
     return { requeueAfterMs: makesObjects || waiting.length === MOST_CANVASES ? 0 : gatherMs };
   } finally {
@@ -122,6 +125,9 @@ function wakes(
     }),
     workflows.expected.subscribe((gone: Workflow) => recount(queueKeyOf(gone), true)),
     objectless.onLoaded(wakeAllOf),
+    objectless.onFewerSmall((key) => {
+      if (full.has(key)) running.enqueue(key);
+    }),
     objectless.subscribe((change) => {
       loads.note(change);
       const { object, previous } = change;
@@ -129,6 +135,10 @@ function wakes(
       if (typeof key === 'string' && full.has(key)) running.enqueue(key);
     }),
   ];
+}
+
+function makesObjectsAtOnce({ spec }: TaskQueue): boolean {
+  return spec.canvases?.workflowAfter === undefined;
 }
 
 function takesCanvases({ spec, metadata }: TaskQueue): boolean {

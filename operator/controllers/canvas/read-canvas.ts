@@ -3,6 +3,7 @@ import { entries, topLevelSpan } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { Result } from '#core/base/result.ts';
+import type { Canvas } from '#core/canvas/element.ts';
 import type { DecodeError } from '#core/celery/decode-error.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { celeryException, type CeleryException } from '#core/celery/exception.ts';
@@ -14,6 +15,7 @@ import { idsInCanvas, type IdsInCanvas } from '#core/from-celery/ids-in-canvas.t
 import { canvasError, judgeMessage, type CanvasVerdict } from '#core/from-celery/judge-message.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import { isSmallCanvas } from '#core/workflow/small/small-rules.ts';
 import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
 import { decompressedText } from '#io/compression/decompress.ts';
 import { packCanvas, referenceTo, salted } from '#io/compression/packed-canvas.ts';
@@ -39,6 +41,8 @@ export interface WantedWorkflow {
   readonly apart?: string;
   /** Whether the Workflow has no room for it. */
   readonly isTooLarge?: boolean;
+  /** The canvas, if it may be a small run. */
+  readonly small?: Canvas;
   /** Present if the message names a template. `wanted` lacks its steps then. */
   readonly call?: TemplateCall;
   readonly notes: readonly string[];
@@ -139,7 +143,8 @@ function wantedOf(message: TaskMessage, { queue, queues: all, declared, ...conte
   if ('status' in carried) return carried;
   const { spec, bytes, ...apart } = carried;
   const wanted = buildWorkflow(message, { ...judged.translation, spec, bytes }, queue);
-  return { wanted, notes: judged.translation.notes, tasks: [...tasks], ...apart };
+  const small = isSmallCanvas(judged.canvas, spec, bytes) ? { small: judged.canvas } : {};
+  return { wanted, notes: judged.translation.notes, tasks: [...tasks], ...apart, ...small };
 }
 
 /** The spec with the canvas in it, or with a reference to it. */

@@ -35,6 +35,8 @@ export interface Intake extends CanvasPorts {
   readonly made: Set<string>;
   /** The warnings that TaskQueues have shown for canvases without a Workflow. */
   readonly noted: Set<string>;
+  /** Whether the queue has places for Workflows. If not, a run that is promised one begins without it. Default true. */
+  readonly hasPlaces?: boolean;
 }
 
 /** A message of this length may take long to read, so everything else that the operator does gets its turn before. */
@@ -50,7 +52,7 @@ const longestWhy = 900;
 export async function takeCanvases(
   queue: TaskQueue,
   waiting: readonly WaitingMessage[],
-  { deps, made, noted, ...ports }: Intake,
+  { deps, made, noted, hasPlaces = true, ...ports }: Intake,
 ): Promise<readonly Taken[]> {
   const readings: (CanvasReading | undefined)[] = [];
   let largeBytes = 0;
@@ -66,7 +68,7 @@ export async function takeCanvases(
     if (reading === undefined) return 'Waits';
     if (reading.is === 'Unreadable') return refuseUnreadable(ports, { waiting: message, error: reading.error });
     const name = `${queue.metadata.namespace}/${workflowNameOf(reading.id)}`;
-    const place = { queue, deps, noted, bytes: message.text.length };
+    const place = { queue, deps, noted, hasPlaces, bytes: message.text.length };
     const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await keep(reading, place);
     if (end !== undefined) await endIdsOfMessage(message.text, end, { ports, deps });
     if (end !== undefined) await storeEnd(reading.id, end, ports, resultExpiryIn(message.text));
@@ -86,40 +88,51 @@ interface Place {
   readonly deps: ControllerDeps;
 }
 
-function keep(reading: Wanted, place: Parameters<typeof store>[1]): Promise<CanvasEnd | undefined> {
-  return reading.call === undefined ? store(reading, place) : createFromTemplate(reading, reading.call, place);
+type StorePlace = Place & Required<Pick<Intake, 'noted' | 'hasPlaces'>> & { readonly bytes: number };
+
+/** Resolves to the end of the canvas if it can have no run. */
+async function keep(reading: Wanted, place: StorePlace): Promise<CanvasEnd | undefined> {
+  if (place.deps.objectless.has(keyOf(reading.wanted))) return undefined;
+  return reading.call === undefined ? store(reading, place) : storeFromTemplate(reading, reading.call, place);
 }
 
-/** Stores the run in Redis or as an object. Resolves to the end of the canvas if it can have no run. */
-async function store(
-  reading: Wanted,
-  { queue, deps, noted, bytes }: Place & Pick<Intake, 'noted'> & { readonly bytes: number },
-): Promise<CanvasEnd | undefined> {
-  const { objectless, reflectors } = deps;
-  const { wanted, notes, apart, isTooLarge = false } = reading;
-  const key = keyOf(wanted);
-  if (objectless.has(key)) return undefined;
-  const isWanted = queue.spec.canvases?.workflowAfter === undefined || isTooLarge;
-  if (isWanted && apart === undefined) return create(reading, { queue, deps });
-  const { workflows } = reflectors;
+/** Stores the run in Redis or as an object. */
+async function store(reading: Wanted, place: StorePlace): Promise<CanvasEnd | undefined> {
+  const { queue, deps, hasPlaces, bytes } = place;
+  const { wanted, notes, apart, small } = reading;
+  const isPromised = isPromisedWorkflow(reading, queue);
+  const isWanted = isPromised && hasPlaces;
+  // A message may be read again when the run that began without a Workflow has ended.
+  if (isWanted && apart === undefined)
+    return (await deps.objectless.knows(queue, wanted.metadata.name)) ? undefined : create(reading, place);
+  const [key, { workflows }] = [keyOf(wanted), deps.reflectors];
   if (workflows.get(key) !== undefined || workflows.expected.list().some((each) => keyOf(each) === key))
-    return takenName(reading.id, { queue, deps });
-  await objectless.add(queue, { wanted, notes, apart, bytes, isWanted });
-  if (!isWanted) warnOnce(notes, { queue, deps, noted });
+    return takenName(reading.id, place);
+  await deps.objectless.add(queue, { wanted, notes, apart, bytes, small, isWanted, isOwed: isPromised && !hasPlaces });
+  if (!isWanted) warnOnce(notes, place);
   return undefined;
 }
 
-/** Such a run always gets its Workflow. An earlier pass may have made it, from a template that has changed since. */
-async function createFromTemplate(reading: Wanted, call: TemplateCall, place: Place): Promise<CanvasEnd | undefined> {
+function isPromisedWorkflow({ call, isTooLarge = false }: Wanted, { spec }: TaskQueue): boolean {
+  return spec.canvases?.workflowAfter === undefined || isTooLarge || call !== undefined;
+}
+
+/** An earlier pass may have made it, from a template that has changed since. */
+async function storeFromTemplate(
+  reading: Wanted,
+  call: TemplateCall,
+  place: StorePlace,
+): Promise<CanvasEnd | undefined> {
   const { queue, deps } = place;
   const wanted = await withTemplate(reading.wanted, call, deps);
-  if ('metadata' in wanted) return create({ ...reading, wanted }, place);
+  if ('metadata' in wanted) return store({ ...reading, wanted }, place);
   const name = { namespace: queue.metadata.namespace, name: workflowNameOf(reading.id) };
   const earlier = await readObject<Workflow>(deps.client, resources.workflows, name);
   return earlier === undefined ? wanted : takenName(reading.id, place);
 }
 
 function warnOnce(notes: readonly string[], { queue, deps, noted }: Place & Pick<Intake, 'noted'>): void {
+  if (notes.length === 0) return;
   const news = notes.filter((note) => isNews(noted, `${keyOf(queue)} note `, note));
   recordNotes({ resource: resources.taskQueues, regarding: queue }, news, deps);
 }

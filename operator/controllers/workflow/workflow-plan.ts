@@ -53,12 +53,21 @@ export function plannedWorkflow(workflow: Workflow, apart?: string): Result<Plan
   if (late !== undefined) return fail(late);
   return ok({
     plan,
-    digest: createHash('sha256')
-      .update(frozenText(workflow.spec as object))
-      .digest('hex'),
+    digest: digestOf(workflow),
     spec: parsed.value,
     outline: outlineOf(plan, parsed.value.defaultQueue),
   });
+}
+
+export function digestOf({ spec }: Workflow): string {
+  return createHash('sha256')
+    .update(frozenText(spec as object))
+    .digest('hex');
+}
+
+/** The plan of a canvas for the Workflow that was made for it. */
+export function sentPlanOf(workflow: Workflow, canvas: Canvas): Plan {
+  return { ...planOf(canvas), ...defined({ resultExpiry: resultExpiryOf(workflow) }) };
 }
 
 /** The plan, with what a Celery client has said that waits for this Workflow. */
@@ -66,7 +75,7 @@ function planFor(workflow: Workflow, canvas: Canvas): Result<Plan, string> {
   const taskId = sentCanvasOf(workflow)?.taskId;
   if (canvas.sent !== undefined) {
     if (canvas.sent.id !== taskId) return ok(planOf(asCopy(canvas, workflow.metadata.uid)));
-    return ok({ ...planOf(canvas), ...defined({ resultExpiry: resultExpiryOf(workflow) }) });
+    return ok(sentPlanOf(workflow, canvas));
   }
   if (taskId === undefined || (workflow.spec as WorkflowSpec).template === undefined) return ok(planOf(canvas));
   const caller = callerOf(workflow);

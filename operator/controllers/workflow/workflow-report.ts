@@ -1,3 +1,4 @@
+import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { restoredState, restoredText } from '#core/resources/restored-workflow.ts';
@@ -127,7 +128,7 @@ function contextOf(workflow: Workflow, { nowMs, config }: ReportDeps): StatusCon
   return {
     generation: workflow.metadata.generation,
     nowMs: nowMs(),
-    timeText: (ms) => new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z'),
+    timeText: secondsTimeOf,
     previous: workflow.status,
     showResult: config.showResults && showsResult(workflow),
   };

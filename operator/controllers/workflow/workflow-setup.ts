@@ -50,6 +50,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
         onConnectionChange(deps, enqueueOn),
         ...onUnserved(deps, enqueueLive),
         ...onObjectless(deps, changed, enqueueOn),
+        deps.objectless.onLoaded(({ namespace }) => forgotten.lookAgain(namespace)),
         onNewTemplate(deps, enqueue),
         onListed(reflectors, enqueue),
         onWorkflowChange(deps, changed, forgotten),

@@ -1,7 +1,7 @@
 import { errorText } from '#core/base/error-text.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
-import type { RunDriver } from '../driver/run-driver.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
+import type { WatchedDriver } from '../run/driven-run.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import { withdraw } from '../stopping/withdraw.ts';
 import { revokedFailure } from './revoked-ids.ts';
@@ -15,11 +15,12 @@ const gatherMs = 20;
  */
 export class ClientRevokes {
   readonly #ports: RunPorts;
-  readonly #drivers: ReadonlyMap<string, RunDriver>;
+  readonly #drivers: () => readonly WatchedDriver[];
   readonly #unsubscribe: (() => void) | undefined;
   #stopWaiting: (() => void) | undefined;
 
-  constructor(ports: RunPorts, drivers: ReadonlyMap<string, RunDriver>) {
+  /** `drivers` gives the runs that go on. */
+  constructor(ports: RunPorts, drivers: () => readonly WatchedDriver[]) {
     this.#ports = ports;
     this.#drivers = drivers;
     this.#unsubscribe = ports.revoked?.subscribe(() => this.pursueSoon());
@@ -42,8 +43,8 @@ export class ClientRevokes {
   }
 
   async #pursue(): Promise<void> {
-    const revoked = [...this.#drivers.values()]
-      .filter(({ run, stopped }) => run.plan.sent !== undefined && stopped === undefined)
+    const revoked = this.#drivers()
+      .filter(({ run }) => run.plan.sent !== undefined)
       .flatMap((driver) => outstandingOf(driver).filter((each) => driver.run.given.revokeOf(each) !== undefined));
     const withdrawn = new Set(await withdraw(revoked.filter(mayWait), this.#ports));
     for (const { driver, step, member, attempt } of withdrawn)

@@ -7,13 +7,13 @@ import { copyUnder } from '#core/celery/result-copy.ts';
 import { encodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
 import { isOver } from '#core/workflow/evaluate/element-state.ts';
 import { lackOf } from '#core/workflow/evaluate/run-again.ts';
-import { forEachGivenId, givenIdOf } from '#core/workflow/publish/given-id.ts';
+import { forEachGivenId, givenIdOf, isUsualEnd } from '#core/workflow/publish/given-id.ts';
 import { endedTaskId, hasGivenId, isStoredByWorker } from '#core/workflow/publish/message.ts';
 import type { Recorded } from '#core/workflow/state/advance.ts';
 import type { StepMember } from '#core/workflow/state/expanded-map.ts';
 import { engineFailure } from '#core/workflow/state/failure.ts';
 import { slotOf, taskSlotOf } from '#core/workflow/state/layout.ts';
-import { hasEnded, readSlot, type Slot } from '#core/workflow/state/slots.ts';
+import { hasEnded, readSlot } from '#core/workflow/state/slots.ts';
 import { failureAt } from '#core/workflow/evaluate/failed-member.ts';
 import { calledOff, endOfFailure, NeverRanEnds, type NeverRan } from '#core/workflow/values/never-ran.ts';
 import { withoutAdded } from '#core/workflow/values/added-members.ts';
@@ -241,9 +241,4 @@ function isEnd(head: string | undefined): boolean {
 /** Whether a step is no handler, and lies within none. */
 function isOfMembers(plan: Plan, { role, parent }: PlanStep): boolean {
   return role === 'Member' && (parent === -1 || isOfMembers(plan, stepAt(plan, parent)));
-}
-
-/** Whether the task's worker has stored a SUCCESS under the given id. */
-function isUsualEnd({ state, given, attempt }: Slot): boolean {
-  return state === 'Succeeded' && given === true && attempt === 0;
 }

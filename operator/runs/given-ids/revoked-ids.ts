@@ -21,10 +21,15 @@ export interface Revoke {
 /** The ids that were revoked lately in one namespace, for tasks whose ids a Celery client gave. */
 export class RevokedIds {
   readonly #revokes = new Map<string, Revoke & { readonly isOfEngine: boolean }>();
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Set<(ids: readonly string[]) => void>();
 
   get isEmpty(): boolean {
     return this.#revokes.size === 0;
+  }
+
+  /** Whether anybody has revoked this id. */
+  has(id: string): boolean {
+    return this.#revokes.has(id);
   }
 
   /** Takes in the ids of one request. */
@@ -37,7 +42,7 @@ export class RevokedIds {
       if (this.#revokes.size <= mostRemembered) break;
       this.#revokes.delete(id);
     }
-    for (const listener of this.#listeners) listener();
+    for (const listener of this.#listeners) listener(ids);
   }
 
   /** The latest revoke of a given id, if a client sent it and it holds for a run that began at this time. */
@@ -49,7 +54,7 @@ export class RevokedIds {
   }
 
   /** Calls `listener` after each request. Returns a function that ends this. */
-  subscribe(listener: () => void): () => void {
+  subscribe(listener: (ids: readonly string[]) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }

@@ -8,12 +8,12 @@ import { taskSlotOf } from '#core/workflow/state/layout.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import { notesOf } from '../ports/attempt-notes.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
-import type { DrivenRun } from '../run/driven-run.ts';
+import type { WatchedDriver } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { RevokedMessages } from '../stopping/revoked-messages.ts';
 
 export interface HoldersWordParts {
-  readonly find: (run48: string) => DrivenRun | undefined;
+  readonly find: (run48: string) => WatchedDriver | undefined;
   /** Hands a stored result to its run. */
   readonly deliver: (id: string, text: string) => void;
   /** Asks for a look at all results. */

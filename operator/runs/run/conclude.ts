@@ -11,6 +11,7 @@ import { lackOf, type Lack } from '#core/workflow/evaluate/run-again.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
 import { failureOfValue } from '#core/workflow/values/value-failure.ts';
 import { valueOf } from '#core/workflow/values/value.ts';
+import type { ResultWrite } from '#io/results/result-store.ts';
 import type { LiveRun } from './live-run.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 
@@ -44,10 +45,22 @@ async function storeOutcome(
   { results, clock }: Ports,
 ): Promise<'Stored' | 'Waits'> {
   if (typeof value === 'string' && !run.supplies.work.covers(value.length)) return 'Waits';
-  const id = rootIdOf(run.identity);
-  const text = outcomeText(run, { id, value }, new Date(clock.nowMs()).toISOString());
-  await results.store([{ id, text, expiresSeconds: secondsToKeepOwn(text, run.plan.resultExpiry) }]);
+  await results.store([outcomeWrite(run, value, clock.nowMs())]);
   return 'Stored';
+}
+
+type EndedRun = Pick<LiveRun, 'identity' | 'view'>;
+
+function outcomeWrite(run: EndedRun, value: JsonText | Failure, nowMs: number): ResultWrite {
+  const id = rootIdOf(run.identity);
+  const text = outcomeText(run, { id, value }, new Date(nowMs).toISOString());
+  return { id, text, expiresSeconds: secondsToKeepOwn(text, run.view.plan.resultExpiry) };
+}
+
+/** What is stored under the root's id of a run that has succeeded. Undefined unless all of its result is at hand. */
+export function successOf(run: EndedRun, nowMs: number): ResultWrite | undefined {
+  const value = run.view.evaluation.states[0] === 'Succeeded' ? rootValue(run) : undefined;
+  return typeof value === 'string' ? outcomeWrite(run, value, nowMs) : undefined;
 }
 
 /** Frees the memory of a run that is over. A short result is fetched first, because the status will show it. */
@@ -77,7 +90,7 @@ interface Outcome {
   readonly value: JsonText | Failure;
 }
 
-function outcomeText({ view: { evaluation } }: LiveRun, { id, value }: Outcome, now: string): string {
+function outcomeText({ view: { evaluation } }: EndedRun, { id, value }: Outcome, now: string): string {
   const dateDone = now.replace('Z', '+00:00');
   if (typeof value === 'string') return encodeResultMeta({ id, status: 'SUCCESS', resultText: value, dateDone });
   const failure = value;
@@ -95,7 +108,7 @@ function outcomeText({ view: { evaluation } }: LiveRun, { id, value }: Outcome, 
  * The final result of a run whose tasks all succeeded. If the result was lost or is too large, the run has ended all
  * the same, and clients that wait for it are told why.
  */
-function rootValue(run: LiveRun): JsonText | Failure | Lack {
+function rootValue(run: EndedRun): JsonText | Failure | Lack {
   const { plan, state, payloadLimits } = run.view;
   try {
     const text = valueOf(plan, state, { step: 0, member: 0 });

@@ -5,7 +5,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { PastSummary } from '#core/history/past-run.ts';
 import type { PastStep } from '#core/resources/queue-contents/past-workflow.ts';
-import { addPastRun } from '#io/history/redis/redis-history.ts';
+import { addPastRuns } from '#io/history/redis/redis-history.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import { bundlePage } from '../../../scripts/page-bundle.ts';
@@ -100,7 +100,7 @@ async function remember(url: string, admin: Kubectl, runs: readonly Remembered[]
       ...{ uid: randomUUID(), workflow: 'earlier', state: 'Succeeded', message: '', total: 2, done: 2, failed: 0 },
       ...{ finishedAt: new Date(endedAtMs).toISOString(), tasks: [], queues: ['default'], labels: {}, ...given },
     };
-    return addPastRun(place, { summary, details: { failures: [], steps }, endedAtMs, timed: undefined }, bounds);
+    return addPastRuns(place, [{ summary, details: { failures: [], steps }, endedAtMs, timed: undefined }], bounds);
   });
   await Promise.all(added);
   place.client.disconnect();

@@ -1,6 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { MemoryObjectlessStore, noObjectlessData } from '#io/objectless/memory/memory-objectless-store.ts';
+import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-store.ts';
+import { noObjectlessData } from '#io/objectless/memory/objectless-data.ts';
 import { processTimers } from '#io/process-timers.ts';
 import { Allowance } from '#operator/objectless/allowance.ts';
 import type { ObjectlessOptions } from '#operator/objectless/objectless-options.ts';

@@ -30,7 +30,7 @@ export function linkedCanvases(redis: FakeRedis, link: Link): CanvasBroker {
 }
 
 const methods = Object.getOwnPropertyNames(MemoryObjectlessStore.prototype).filter((name) => name !== 'constructor');
-const changing: ReadonlySet<string> = new Set(['write', 'trim', 'ask', 'removeApart']);
+const changing: ReadonlySet<string> = new Set(['write', 'writeSmall', 'trim', 'ask', 'removeApart']);
 
 /** The store of runs without an object over a connection. Every method of the product's port goes through. */
 export function linkedObjectless(redis: FakeRedis, link: Link): ObjectlessStore {

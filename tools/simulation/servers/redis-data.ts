@@ -31,10 +31,11 @@ export function emptyData(nowMs: () => number, pushed: (message: string, queue: 
     pushed(message, destination.queue);
   };
   const inquiries = new MemoryInquiries(nowMs);
-  const ofCanvases = { objectless: new MemoryObjectlessStore(), canvases: [] };
+  const runs = new MemoryRunStore({ push, nowMs });
+  const ofCanvases = { objectless: new MemoryObjectlessStore({ push, nowMs, runs }), canvases: [] };
   const ofResults = { results: new FakeResults(), cache: new MemoryCacheStore({ nowMs }) };
   return {
-    runs: new MemoryRunStore({ push, nowMs }),
+    runs,
     broker,
     inquiries,
     pastRuns: new Map(),

@@ -141,8 +141,10 @@ export function linkedPastRuns(redis: FakeRedis, link: Link): TermPorts['pastRun
   const timesOf = (shape: string) =>
     [...redis.data.pastRuns.values()].flatMap(({ timed }) => (timed?.shape === shape ? [timed.times] : [])).reverse();
   return {
-    add: (_, run) =>
-      link.call('add past run', () => redis.change(({ pastRuns }) => void pastRuns.set(run.summary.uid, run))),
+    add: (_, runs) =>
+      link.call('add past run', () =>
+        redis.change(({ pastRuns }) => runs.forEach((run) => pastRuns.set(run.summary.uid, run))),
+      ),
     times: (_, shape) => link.call('read past runs', () => timesOf(shape)),
   };
 }

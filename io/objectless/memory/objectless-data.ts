@@ -1,0 +1,31 @@
+import type { Asked, Shelf } from '../objectless-store.ts';
+
+export interface Entry {
+  readonly name: string;
+  readonly uid: string;
+  readonly head: string;
+  readonly spec: string;
+  readonly shelf: Shelf;
+  readonly atMs: number;
+  readonly expiresAtMs: number;
+  /** Only a live small run has one. */
+  readonly state?: string;
+  /** It has ended, and is owed a Workflow. */
+  readonly isOwed?: boolean;
+}
+
+/** Everything that the store has. It is plain data, so `structuredClone` copies it. */
+export interface ObjectlessData {
+  revision: string;
+  smallRevision: string;
+  readonly entries: Map<string, Entry>;
+  readonly taken: Map<string, number>;
+  readonly asked: Map<string, Asked>;
+  readonly apart: Map<string, string>;
+  readonly smallLedger: Map<string, number>;
+}
+
+export function noObjectlessData(): ObjectlessData {
+  const maps = { entries: new Map(), taken: new Map(), asked: new Map(), apart: new Map(), smallLedger: new Map() };
+  return { revision: '', smallRevision: '', ...maps };
+}

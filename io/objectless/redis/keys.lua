@@ -1,0 +1,34 @@
+-- The keys of a connection's runs without an object, in the order of `keyNames`.
+-- A live small run has its name in `small` and not in `live`. Its head begins with `smallMark`, and it has a state.
+local revision, heads, specs, uids, live, succeeded, failed, expiry, taken, asked, apart, bytes,
+  small, states, smallRevision, smallLedger, owed = unpack(KEYS)
+local grown = 0
+local function put(hash, name, text)
+  grown = grown + #text - redis.call('HSTRLEN', hash, name)
+  redis.call('HSET', hash, name, text)
+end
+local function unshelve(name)
+  for _, order in ipairs({live, succeeded, failed, expiry, small, owed}) do redis.call('ZREM', order, name) end
+  redis.call('HDEL', states, name)
+end
+-- Forgets all names but the last `most` since `oldestMs`, books the bytes, and keeps the store from expiring.
+local function finish(most, oldestMs)
+  redis.call('ZREMRANGEBYSCORE', taken, '-inf', '(' .. oldestMs)
+  redis.call('ZREMRANGEBYRANK', taken, 0, -tonumber(most) - 1)
+  redis.call('INCRBY', bytes, grown)
+  if redis.call('TTL', bytes) > 0 then
+    for _, key in ipairs(KEYS) do redis.call('PERSIST', key) end
+  end
+end
+-- Drops runs, and returns their UIDs. At most some thousand names fit into one command.
+local function drop(names)
+  local found = redis.call('HMGET', uids, unpack(names))
+  local hasApart = redis.call('EXISTS', apart) == 1
+  for at, name in ipairs(names) do
+    if hasApart then grown = grown - redis.call('HSTRLEN', apart, found[at] or '') end
+    grown = grown - redis.call('HSTRLEN', heads, name) - redis.call('HSTRLEN', specs, name)
+  end
+  for _, hash in ipairs({heads, specs, uids, states}) do redis.call('HDEL', hash, unpack(names)) end
+  for _, order in ipairs({live, succeeded, failed, expiry, small, owed}) do redis.call('ZREM', order, unpack(names)) end
+  return found
+end

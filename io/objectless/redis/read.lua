@@ -1,0 +1,16 @@
+-- Returns five texts for each run, for as many runs as fit but at least one: head, spec, and of a small run its state, its
+-- UID and the canvas that is kept apart. A missing text is empty. ARGV: the most bytes, then names.
+--include keys.lua
+local texts, size = {}, 0
+for at = 2, #ARGV do
+  local name = ARGV[at]
+  size = size + redis.call('HSTRLEN', heads, name) + redis.call('HSTRLEN', specs, name)
+  if at > 2 and size > tonumber(ARGV[1]) then break end
+  local state = redis.call('HGET', states, name)
+  local uid = state and redis.call('HGET', uids, name)
+  local canvas = uid and redis.call('HGET', apart, uid)
+  size = size + #(state or '') + #(canvas or '')
+  local found = {redis.call('HGET', heads, name), redis.call('HGET', specs, name), state, uid, canvas}
+  for each = 1, 5 do texts[#texts + 1] = found[each] or '' end
+end
+return texts

@@ -1,0 +1,32 @@
+-- Drops ended runs. The keys of their runs stay for a minute, in case the engine still has something to send for them. A
+-- store without live runs expires unless an operator looks after it, because its namespace may be gone. ARGV: the time
+-- (ms), the most succeeded runs, the most failed ones, the most bytes, the most to drop, seconds that an idle store
+-- stays, then the keys of a run, each with * for its UID. Returns how many were dropped.
+--include keys.lua
+local left = tonumber(ARGV[5])
+local function dropAll(names)
+  if #names == 0 then return end
+  local dropped = drop(names)
+  for at = 7, #ARGV do
+    local before, after = string.match(ARGV[at], '^(.*)%*(.-)$')
+    for _, uid in ipairs(dropped) do redis.call('EXPIRE', before .. (uid or '') .. after, 60) end
+  end
+  left = left - #names
+end
+local function dropOldest(order, count)
+  count = math.min(count, left)
+  if count > 0 then dropAll(redis.call('ZRANGE', order, 0, count - 1)) end
+end
+dropAll(redis.call('ZRANGEBYSCORE', expiry, '-inf', ARGV[1], 'LIMIT', 0, left))
+dropOldest(succeeded, redis.call('ZCARD', succeeded) - tonumber(ARGV[2]))
+dropOldest(failed, redis.call('ZCARD', failed) - tonumber(ARGV[3]))
+local room = tonumber(ARGV[4]) - tonumber(redis.call('GET', bytes) or '0')
+for _, order in ipairs({succeeded, failed}) do
+  while grown > room and left > 0 and redis.call('EXISTS', order) == 1 do dropOldest(order, 1) end
+end
+if grown ~= 0 then redis.call('INCRBY', bytes, grown) end
+local ttl = redis.call('TTL', bytes)
+if ttl ~= -2 and ttl < ARGV[6] / 2 and redis.call('EXISTS', live, small, apart) == 0 then
+  for _, key in ipairs(KEYS) do redis.call('EXPIRE', key, ARGV[6]) end
+end
+return ARGV[5] - left

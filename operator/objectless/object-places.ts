@@ -1,0 +1,22 @@
+import { limits } from '#core/base/limits.ts';
+import { canvasDefaults, type TaskQueue } from '#core/resources/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import { isLive } from '../controllers/workflow/workflow-settings.ts';
+
+/** How many Workflows of a queue for canvases are live, and how many of them do not only wait for their time. */
+export interface LiveObjects {
+  readonly live: number;
+  readonly running: number;
+}
+
+/** A run that only waits for a countdown or an eta needs no worker, so it keeps no other from running. */
+export function isRunning(workflow: Workflow): boolean {
+  return isLive(workflow) && workflow.status?.nextDueAt === undefined;
+}
+
+/** How many more runs of the queue may get a Workflow unasked. This bound protects etcd, and holds no canvas back. */
+export function freePlaces({ spec: { canvases = {} } }: TaskQueue, { live, running }: LiveObjects): number {
+  const { maxRunning, workflowAfter } = canvases;
+  if (maxRunning !== undefined) return Math.min(maxRunning - running, limits.runningCanvases - live);
+  return (workflowAfter === undefined ? canvasDefaults.maxRunning : canvasDefaults.maxRunningObjectless) - live;
+}

@@ -1,0 +1,161 @@
+import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { Slots } from '#core/workflow/state/slots.ts';
+import { owedAtOnce, type ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import type { ConnectionRef } from '../connections/connection-state.ts';
+import { sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
+import { isLive } from '../controllers/workflow/workflow-settings.ts';
+import { queuesOf } from '../observed/routed-queue.ts';
+import { wantedExit } from '../small-runs/small-exits.ts';
+import type { SmallRun } from '../small-runs/small-run.ts';
+import type { SmallRuns } from '../small-runs/small-runs.ts';
+import { Allowance } from './allowance.ts';
+import { withWanted } from './changed-run.ts';
+import type { HandOvers } from './hand-overs.ts';
+import type { LiveShelf } from './live-shelf.ts';
+import { freePlaces, isRunning } from './object-places.ts';
+import type { ObjectlessOptions } from './objectless-options.ts';
+import { WorkedTimes } from './worked-times.ts';
+
+const wanted = (run: ObjectlessRun): ObjectlessRun => withWanted(run, true);
+
+/** Says whether a queue has a place for a Workflow, and takes so many. */
+type HasPlace = (queue: string, taken: number) => boolean;
+
+/** A live run that could get a Workflow. */
+interface Candidate {
+  /** The TaskQueue in which its canvas came. */
+  readonly queue: string;
+  readonly want: () => void;
+}
+
+/** Decides which runs of a connection get a Workflow that nobody has asked for: those that are owed one, and long ones. */
+export class WorkflowGrants {
+  readonly #ref: ConnectionRef;
+  readonly #options: ObjectlessOptions;
+  readonly #shelf: LiveShelf;
+  readonly #handOvers: HandOvers;
+  readonly #worked = new WorkedTimes();
+  readonly #allowance = new Allowance();
+  /** Small runs that are on their way to a Workflow. */
+  readonly #leaving = new Set<SmallRun>();
+
+  constructor(
+    ref: ConnectionRef,
+    options: ObjectlessOptions,
+    { shelf, handOvers }: { shelf: LiveShelf; handOvers: HandOvers },
+  ) {
+    [this.#ref, this.#options, this.#shelf, this.#handOvers] = [ref, options, shelf, handOvers];
+  }
+
+  /**
+   * Without a TaskQueue the next leader would not open the connection, so then every run gets its Workflow. If the API
+   * server answers that the namespace is going, the runs end.
+   */
+  look(small: SmallRuns | undefined): void {
+    const { reflectors } = this.#options;
+    for (const run of this.#leaving) if (run.stage !== 'Live') this.#leaving.delete(run);
+    const unwanted = [...this.#shelf.runs.values()].filter(({ objectless }) => objectless.isWanted !== true);
+    const isLeft = unwanted.length > 0 && queuesOf(reflectors, this.#ref).length === 0;
+    const goingOn = unwanted.filter(({ status }) => status?.finishedAt === undefined);
+    const long = this.#long(goingOn, small);
+    if (this.#handOvers.areRefused) return;
+    const hasPlace = this.#places();
+    this.#allow(isLeft ? unwanted.map((run) => this.#onShelf(run)) : long, hasPlace);
+    for (const run of goingOn)
+      if (run.objectless.isOwed === true && hasPlace(queueOf(run), 1)) this.#onShelf(run).want();
+    if (small !== undefined) this.#payOwed(small, hasPlace);
+  }
+
+  /** Gives Workflows to runs that have ended without the one that they were promised. They need no place. */
+  async payEnded(names: readonly string[], store: ObjectlessStore): Promise<void> {
+    const room = this.#handOvers.areRefused ? 0 : owedAtOnce - this.#handOvers.size;
+    const pay = async (name: string): Promise<void> => {
+      const ended = await store.read(name);
+      if (ended === undefined || isLive(ended)) return;
+      await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Restore', run: wanted(ended) }));
+    };
+    await Promise.all(names.slice(0, Math.max(0, room)).map(pay));
+  }
+
+  #allow(candidates: readonly Candidate[], hasPlace: HasPlace): void {
+    for (const { queue, want } of candidates) {
+      if (!hasPlace(queue, 0)) continue;
+      if (!this.#allowance.take(this.#options.timers.nowMs())) return;
+      if (hasPlace(queue, 1)) want();
+    }
+  }
+
+  #long(runs: readonly ObjectlessRun[], small: SmallRuns | undefined): readonly Candidate[] {
+    const sending = [...(small?.roll.sending ?? [])].filter(({ exit, isOwed }) => exit === undefined && !isOwed);
+    const timed = [
+      ...runs
+        .filter(({ objectless }) => objectless.isOwed !== true)
+        .map((run) => ({ run, slots: this.#slotsOf(run.metadata.uid), ...this.#onShelf(run) })),
+      ...sending.map((each) => ({
+        run: each.open.workflow,
+        slots: each.view.state.slots,
+        ...this.#small(each, small),
+      })),
+    ];
+    const isKnown = (uid: string): boolean => small?.isLive(uid) === true;
+    return this.#worked.look(timed, isKnown, this.#options.timers.nowMs());
+  }
+
+  #payOwed(small: SmallRuns, hasPlace: HasPlace): void {
+    for (const tally of small.roll.tallies.values()) {
+      if (tally.owed === 0 || !hasPlace(tally.queue, 0)) continue;
+      for (const run of small.roll.byName.values()) {
+        if (run.tally !== tally || !run.isOwed || run.stage !== 'Live' || run.exit !== undefined) continue;
+        if (!hasPlace(tally.queue, 1)) break;
+        this.#small(run, small).want();
+      }
+    }
+  }
+
+  /** After a failure the next look finds the run again. */
+  #onShelf(run: ObjectlessRun): Candidate {
+    const change = (now: ObjectlessRun | undefined) => now && ({ is: 'Change', run: wanted(now) } as const);
+    return {
+      queue: queueOf(run),
+      want: () => void this.#shelf.change(run.metadata.name, change).catch(() => undefined),
+    };
+  }
+
+  #small(run: SmallRun, small: SmallRuns | undefined): Candidate {
+    const want = (): void => {
+      this.#leaving.add(run);
+      small?.leave(run, wantedExit);
+    };
+    return { queue: run.tally.queue, want };
+  }
+
+  #places(): HasPlace {
+    const free = new Map<string, number>();
+    return (queue, taken) => {
+      const places = free.get(queue) ?? this.#freeIn(queue);
+      free.set(queue, places - taken);
+      return places > 0;
+    };
+  }
+
+  #freeIn(name: string): number {
+    const [{ taskQueues, workflows }, { namespace }] = [this.#options.reflectors, this.#ref];
+    const queue = taskQueues.get(`${namespace}/${name}`);
+    if (queue === undefined) return Infinity;
+    const coming = [...this.#shelf.runs.values()].filter(({ objectless }) => objectless.isWanted === true);
+    const all = [...coming, ...workflows.expected.list(), ...workflows.group(namespace)];
+    const own = all.filter((each) => isLive(each) && each.metadata.namespace === namespace && queueOf(each) === name);
+    const live = [...new Map(own.map((each) => [each.metadata.name, each])).values()];
+    const leaving = [...this.#leaving].filter(({ tally }) => tally.queue === name).length;
+    return freePlaces(queue, { live: live.length, running: live.filter(isRunning).length }) - leaving;
+  }
+
+  #slotsOf(uid: string): Slots | undefined {
+    const drivers = this.#options.engines.engines().map((engine) => engine.find(uid));
+    return drivers.find((driver) => driver !== undefined)?.run.view.state.slots;
+  }
+}
+
+function queueOf(workflow: Parameters<typeof sentCanvasOf>[0]): string {
+  return sentCanvasOf(workflow)?.queue ?? '';
+}
