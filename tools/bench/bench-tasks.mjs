@@ -10,6 +10,10 @@ export const noop = task({ inline: true }, () => null);
 /** Runs in a thread, as every task does that does not ask for `inline`. */
 export const noop_in_thread = () => null;
 
+export const fail = task({ inline: true }, () => {
+  throw new Error('as it should');
+});
+
 export const count = task({ inline: true }, (list) => list.length);
 
 /** Returns how many milliseconds after `dueMs` the task began. */

@@ -9,6 +9,7 @@ import type { BenchOptions } from './bench-options.ts';
 import { each } from './each.ts';
 import { installedPeer } from './installed-peer.ts';
 import { untilStarted } from './programs.ts';
+import type { ChainClient } from './sent-and-read.ts';
 import { patienceMs } from './size.ts';
 
 const sources = join(import.meta.dirname, 'bullmq');
@@ -24,13 +25,28 @@ export type BullMqPeer = {
   drained(tasks: number): Promise<number>;
   /** Seconds from submitting a flow until its parent has counted the results of so many children. */
   fanIn(children: number): Promise<number>;
-  /** Seconds from sending the first of so many nested flows until the result of each is read. */
-  chains(count: number, length: number): Promise<number>;
+  /** Sends flows of three nested jobs. */
+  readonly chains: ChainClient;
   stop(): Promise<void>;
 };
 
-type Flow = { readonly name: string; readonly queueName: string; readonly children?: readonly Flow[] };
+type Flow = {
+  readonly name: string;
+  readonly queueName: string;
+  readonly opts?: { readonly failParentOnFailure: boolean };
+  readonly children?: readonly Flow[];
+};
+type Job = { readonly returnvalue: unknown; readonly finishedOn?: number; readonly failedReason?: string };
 type Settings = { readonly connection: { readonly url: string } };
+
+const noop: Flow = { name: 'noop', queueName };
+/** A chain in BullMQ: each job is the only child of the next. */
+const chain: Flow = { ...noop, children: [{ ...noop, children: [noop] }] };
+/** Without the option, the last job would wait for ever. */
+const failingChain: Flow = {
+  ...noop,
+  children: [{ name: 'fail', queueName, opts: { failParentOnFailure: true }, children: [noop] }],
+};
 
 /** The part of BullMQ that is used here. The product does not depend on it, so its own types are not at hand. */
 interface Library {
@@ -39,7 +55,7 @@ interface Library {
     settings: Settings,
   ) => {
     addBulk(jobs: readonly { readonly name: string }[]): Promise<unknown>;
-    getJob(id: string): Promise<{ readonly returnvalue: unknown; readonly finishedOn?: number } | undefined>;
+    getJob(id: string): Promise<Job | undefined>;
     pause(): Promise<void>;
     resume(): Promise<void>;
     close(): Promise<void>;
@@ -103,16 +119,13 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
       return tasks / (await timed(tasks, () => queue.resume().then(() => [])));
     },
     fanIn: (count) => {
-      const flow = { name: 'count', queueName, children: Array.from({ length: count }, () => nested(1)) };
+      const flow = { name: 'count', queueName, children: Array.from({ length: count }, () => noop) };
       return timed(count + 1, async () => [(await flows.add(flow)).job.id], count);
     },
-    chains: (count, length) =>
-      timed(count * length, async () => {
-        const ids: string[] = [];
-        const all = Array.from({ length: count }, () => nested(length));
-        await each(all, async (flow) => void ids.push((await flows.add(flow)).job.id));
-        return ids;
-      }),
+    chains: {
+      send: async (fails) => (await flows.add(fails ? failingChain : chain)).job.id,
+      hasFailed: (id) => queue.getJob(id).then(hasFailed),
+    },
     stop: async () => {
       await Promise.all([worker.stop(0), queue.close(), flows.close()]);
       redis.disconnect();
@@ -120,7 +133,6 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
   };
 }
 
-/** A chain in BullMQ: each job is the only child of the next. */
-function nested(length: number): Flow {
-  return { name: 'noop', queueName, ...(length === 1 ? {} : { children: [nested(length - 1)] }) };
+function hasFailed(job: Job | undefined): boolean | undefined {
+  return job?.finishedOn === undefined ? undefined : job.failedReason !== undefined;
 }

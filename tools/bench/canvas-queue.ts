@@ -1,8 +1,12 @@
 import { takesCanvases } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
+import { chain, Client } from '../../sdk/client-api.ts';
 import { until } from '../cluster/kube-api.ts';
 import type { Bench } from './bench.ts';
+import { each } from './each.ts';
+import type { ChainClient } from './sent-and-read.ts';
 import { patienceMs } from './size.ts';
 
 /** A TaskQueue that takes canvases from clients and runs them without objects. It is deleted after `use`. */
@@ -18,4 +22,29 @@ export async function withCanvasQueue<T>(bench: Bench, name: string, use: () => 
   } finally {
     await api.expect('DELETE', `${collectionPath(resources.taskQueues, namespace.name)}/${name}`);
   }
+}
+
+/** Such a queue, and `arpeggio/client` for it. */
+export function withChainClient<T>(bench: Bench, canvasQueue: string, use: (client: ChainClient) => Promise<T>) {
+  return withCanvasQueue(bench, canvasQueue, async () => {
+    const client = new Client({ broker: bench.redisUrl, results: bench.redisUrl, canvasQueue });
+    const [noop, fail] = [client.task<() => null>('noop'), client.task<() => null>('fail')];
+    const failureIn: Readonly<Record<string, boolean>> = { SUCCESS: false, FAILURE: true };
+    try {
+      return await use({
+        send: async (fails) => (await chain(noop.si(), (fails ? fail : noop).si(), noop.si()).delay()).id,
+        hasFailed: async (id) => failureIn[await client.result(id).state],
+      });
+    } finally {
+      await client.close();
+    }
+  });
+}
+
+/** Deletes the Workflows that were made for canvases, so that later rows find the operator without them. */
+export async function deleteCanvasWorkflows({ api, namespace }: Bench): Promise<void> {
+  const path = collectionPath(resources.workflows, namespace.name);
+  const { items } = (await api.expect('GET', path)) as { readonly items: readonly KubeObject[] };
+  const made = items.filter(({ metadata }) => metadata.name.startsWith('canvas-'));
+  await each(made, ({ metadata }) => api.expect('DELETE', `${path}/${metadata.name}`, undefined, [404]));
 }

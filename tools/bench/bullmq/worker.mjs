@@ -7,6 +7,7 @@ const { Worker } = createRequire(join(folder, 'package.json'))('bullmq');
 
 const tasks = {
   noop: async () => null,
+  fail: () => Promise.reject(new Error('as it should')),
   count: async (job) => Object.keys(await job.getChildrenValues()).length,
 };
 

@@ -1,15 +1,13 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../../cluster/kube-api.ts';
 import type { Bench } from '../bench.ts';
 import { each } from '../each.ts';
-import { cpuSeconds, residentMb } from '../process-usage.ts';
+import { residentMb } from '../process-usage.ts';
 import type { Row } from '../row.ts';
 import { capped, counted, noteWithCap, patienceMs } from '../size.ts';
+import { steady } from '../steady.ts';
 
 const usual = 10_000;
 const cap = { most: 20_000, why: 'with the 1 GiB of the chart, the operator begins few more runs' };
-/** Below this share of a core the operator counts as steady: it has no backlog any more. */
-const STEADY_SHARE = 0.1;
 const LOOK_MS = 1000;
 
 /** Workflows that all wait for a queue without workers. They stay behind, so this row must be measured last. */
@@ -41,13 +39,13 @@ export const liveRow: Row = {
     const names = Array.from({ length: workflows }, (_, index) => `live-${index}`);
     await each(names, (name) => feed.create(name, { chain: [{ task: 'noop', queue: 'nobody' }, { task: 'noop' }] }));
     await until(`${workflows} tasks are due`, patienceMs(options), async () => (await dueIn(bench)) === workflows);
-    await steady(bench);
+    await steady(bench, LOOK_MS);
     const rss = residentMb(bench.operatorPid);
     await operators.end('SIGTERM');
     const startedMs = performance.now();
     await operators.begin();
     await feed.run('live-after', { task: 'noop' }, patienceMs(options));
-    await steady(bench);
+    await steady(bench, LOOK_MS);
     // Subtract the last second, in which the operator was already steady.
     return { rss, restart: (performance.now() - startedMs - LOOK_MS) / 1000 };
   },
@@ -58,12 +56,4 @@ async function dueIn({ api, namespace }: Bench): Promise<number> {
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace.name}/taskqueues/nobody`;
   const { status } = (await api.expect('GET', path)) as { status?: { waiting?: number; held?: number } };
   return (status?.waiting ?? 0) + (status?.held ?? 0);
-}
-
-async function steady({ operators, options }: Bench): Promise<void> {
-  await until('the operator is steady', patienceMs(options), async () => {
-    const before = cpuSeconds(operators.pid);
-    await sleep(LOOK_MS);
-    return cpuSeconds(operators.pid) - before < (STEADY_SHARE * LOOK_MS) / 1000;
-  });
 }

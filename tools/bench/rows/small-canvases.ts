@@ -30,9 +30,16 @@ export const smallCanvasesRow: Row = {
       what: `Celery pool: ${counted(chainsOf(options))} chains of 3 from a Python client, first sent → last result read`,
       unit: 's',
       better: 'Lower',
+      ratioTarget: { times: 1.2, of: ['Celery'] },
     },
     { key: 'writes', what: 'API writes for these chains', unit: '', better: 'Lower', target: 1 },
-    { key: 'cpu', what: 'Processor time of the operator for each of these chains', unit: 'ms', better: 'Lower' },
+    {
+      key: 'cpu',
+      what: 'Processor time of the operator for each of these chains',
+      unit: 'µs',
+      better: 'Lower',
+      target: 2200,
+    },
   ],
   ours: (bench, turns) =>
     withCeleryPool(bench, () => withCanvasQueue(bench, 'workflows', () => measured(bench, turns))),
@@ -64,7 +71,7 @@ async function measured({ api, options, redisUrl, operatorPid }: Bench, { inTurn
   return inTurns(async () => {
     const [writesBefore, cpuBefore] = [await writes(), cpuSeconds(operatorPid)];
     const { ms } = await send(chainsOf(options));
-    const cpu = ((cpuSeconds(operatorPid) - cpuBefore) * 1_000) / chainsOf(options);
+    const cpu = ((cpuSeconds(operatorPid) - cpuBefore) * 1e6) / chainsOf(options);
     return { all: ms / 1_000, writes: (await writes()) - writesBefore, cpu };
   }, rounds);
 }

@@ -1,14 +1,15 @@
-import { chain, Client } from '../../../sdk/client-api.ts';
+import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
-import { withCanvasQueue } from '../canvas-queue.ts';
-import { each } from '../each.ts';
+import { deleteCanvasWorkflows, withChainClient } from '../canvas-queue.ts';
 import { cpuSeconds } from '../process-usage.ts';
-import type { Row, Values } from '../row.ts';
-import { counted, patienceMs, repeats, sized } from '../size.ts';
+import type { Row, Turns, Values } from '../row.ts';
+import { sentAndRead, type ChainClient, type Chains } from '../sent-and-read.ts';
+import { counted, repeats, sized, waitMs } from '../size.ts';
+import { steady } from '../steady.ts';
 
 const chains = 5000;
 const warmUps = 1000;
-const canvasQueue = 'small-chains';
+const STEADY_MS = 1000;
 
 /** A site in TypeScript that starts a chain for each upload. The runs have no Workflow objects. */
 export const smallChainsRow: Row = {
@@ -20,39 +21,66 @@ export const smallChainsRow: Row = {
       unit: 's',
       better: 'Lower',
       ratioTarget: { times: 1.5, of: ['BullMQ'] },
-      note: 'beside it as many flows of three nested jobs; both clients make one call for each chain, 32 at a time',
+      note: 'beside it as many flows of three nested jobs; both clients make one call for each chain, 32 at a time, and wait in the same way',
     },
-    { key: 'operatorCpu', what: 'processor time for each of these chains: operator', unit: 'µs', better: 'Lower' },
+    {
+      key: 'operatorCpu',
+      what: 'processor time for each of these chains: operator',
+      unit: 'µs',
+      better: 'Lower',
+      target: 400,
+    },
     { key: 'workerCpu', what: 'processor time for each of these chains: worker', unit: 'µs', better: 'Lower' },
-  ],
-  ours: (bench, { inTurns }) =>
-    withCanvasQueue(bench, canvasQueue, async () => {
-      const client = new Client({ broker: bench.redisUrl, results: bench.redisUrl, canvasQueue });
-      try {
-        await measure(bench, client, repeats(bench.options, warmUps));
-        return await inTurns(() => measure(bench, client, sized(bench.options, chains)));
-      } finally {
-        await client.close();
-      }
-    }),
-  peers: {
-    BullMQ: async (peer, { inTurns }) => {
-      await peer.chains(repeats(peer.options, warmUps), 3);
-      return inTurns(async () => ({ all: await peer.chains(sized(peer.options, chains), 3) }));
+    {
+      key: 'failing',
+      what: 'the same chains while a tenth of them fail, first sent → last result read',
+      unit: 's',
+      better: 'Lower',
+      note: 'the second step throws; each run that fails gets a Workflow',
     },
+    {
+      key: 'failingCpu',
+      what: 'processor time for each of these chains, failed or not: operator',
+      unit: 'µs',
+      better: 'Lower',
+    },
+  ],
+  ours: async (bench, turns) => {
+    const values = await withChainClient(bench, 'small-chains', (client) =>
+      inRounds(bench.options, turns, (sent) => measure(bench, client, sent)),
+    );
+    await deleteCanvasWorkflows(bench);
+    return values;
+  },
+  peers: {
+    BullMQ: (peer, turns) =>
+      inRounds(peer.options, turns, async (sent) => ({ all: await sentAndRead(peer.chains, sent, peer.options) })),
   },
 };
 
-async function measure({ options, operatorPid, workerPid }: Bench, client: Client, count: number): Promise<Values> {
-  const noop = client.task<() => null>('noop');
-  const canvases = Array.from({ length: count }, () => chain(noop.si(), noop.si(), noop.si()));
-  const before = { operator: cpuSeconds(operatorPid), worker: cpuSeconds(workerPid), ms: performance.now() };
-  const ids: string[] = [];
-  await each(canvases, async (canvas) => ids.push((await canvas.delay()).id));
-  await each(ids, (id) => client.result(id).get({ timeout: patienceMs(options) / 1000 }));
+/** Failures come last, so that what they leave behind does not slow the other rounds. */
+async function inRounds(
+  options: BenchOptions,
+  turns: Turns,
+  round: (sent: Chains) => Promise<Values>,
+): Promise<Values> {
+  const count = sized(options, chains);
+  await round({ count: repeats(options, warmUps) });
+  const values = await turns.inTurns(() => round({ count }));
+  if (!turns.isWhole) return values;
+  const { all = Number.NaN, operatorCpu } = await turns.inTurns(() => round({ count, doesTenthFail: true }));
+  return { ...values, failing: all, ...(operatorCpu === undefined ? {} : { failingCpu: operatorCpu }) };
+}
+
+async function measure(bench: Bench, client: ChainClient, sent: Chains): Promise<Values> {
+  const { options, operatorPid, workerPid } = bench;
+  const before = { operator: cpuSeconds(operatorPid), worker: cpuSeconds(workerPid) };
+  const all = await sentAndRead(client, sent, options);
+  // What the operator does after the last result, such as making Workflows, belongs to the cost.
+  await steady(bench, waitMs(options, STEADY_MS));
   return {
-    all: (performance.now() - before.ms) / 1000,
-    operatorCpu: ((cpuSeconds(operatorPid) - before.operator) / count) * 1e6,
-    workerCpu: ((cpuSeconds(workerPid) - before.worker) / count) * 1e6,
+    all,
+    operatorCpu: ((cpuSeconds(operatorPid) - before.operator) / sent.count) * 1e6,
+    workerCpu: ((cpuSeconds(workerPid) - before.worker) / sent.count) * 1e6,
   };
 }

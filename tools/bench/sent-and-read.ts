@@ -1,0 +1,39 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { BenchOptions } from './bench-options.ts';
+import { each } from './each.ts';
+import { patienceMs } from './size.ts';
+
+const LOOK_AGAIN_MS = 5;
+
+/** A client that sends chains of three. The second step of one that `fails` throws. */
+export interface ChainClient {
+  /** Resolves to the id of the chain's result. */
+  send(fails: boolean): Promise<string>;
+  /** Reads the result once. Undefined while the chain has not ended. */
+  hasFailed(id: string): Promise<boolean | undefined>;
+}
+
+export interface Chains {
+  readonly count: number;
+  readonly doesTenthFail?: boolean;
+}
+
+/** Seconds from sending the first chain until all results are read. Arpeggio and its peer both send and wait here. */
+export async function sentAndRead(client: ChainClient, chains: Chains, options: BenchOptions): Promise<number> {
+  const failing = Array.from({ length: chains.count }, (_, at) => chains.doesTenthFail === true && at % 10 === 0);
+  const sent: { readonly id: string; readonly fails: boolean }[] = [];
+  const startedMs = performance.now();
+  const read = async ({ id, fails }: (typeof sent)[number]): Promise<void> => {
+    let hasFailed: boolean | undefined;
+    while ((hasFailed = await client.hasFailed(id)) === undefined) {
+      if (performance.now() - startedMs > patienceMs(options)) throw new Error(`the chain ${id} has not ended`);
+      await sleep(LOOK_AGAIN_MS);
+    }
+    if (hasFailed !== fails) throw new Error(`the chain ${id} has ${hasFailed ? 'failed' : 'not failed'}`);
+  };
+  await each(failing, async (fails) => sent.push({ id: await client.send(fails), fails }));
+  // Looking for many results that are not there yet would take the processor from the side that is measured.
+  await each(sent.splice(-1), read);
+  await each(sent, read);
+  return (performance.now() - startedMs) / 1000;
+}

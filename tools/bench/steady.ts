@@ -1,0 +1,17 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../cluster/kube-api.ts';
+import type { Bench } from './bench.ts';
+import { cpuSeconds } from './process-usage.ts';
+import { patienceMs } from './size.ts';
+
+/** Below this share of a core the operator counts as steady: it has no backlog any more. */
+const STEADY_SHARE = 0.1;
+
+/** Resolves when the operator has been steady for so long. */
+export async function steady({ operators, options }: Bench, forMs: number): Promise<void> {
+  await until('the operator is steady', patienceMs(options), async () => {
+    const before = cpuSeconds(operators.pid);
+    await sleep(forMs);
+    return cpuSeconds(operators.pid) - before < (STEADY_SHARE * forMs) / 1000;
+  });
+}
