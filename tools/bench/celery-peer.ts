@@ -53,13 +53,17 @@ export async function startCeleryPeer(
   return { options, redisUrl, workerPid: worker.pid, drive, stop: () => worker.stop() };
 }
 
+export type ClientSettings = {
+  readonly redisUrl: string;
+  readonly queue: string;
+  readonly amqpUrl?: string | undefined;
+  /** With it, the client has `arpeggio_celery` installed and sends its canvases there. */
+  readonly canvasQueue?: string;
+};
+
 /** Runs one of bench_app.py's measurements in a new client process. */
 export async function driveClient<T>(
-  {
-    redisUrl,
-    queue,
-    amqpUrl,
-  }: { readonly redisUrl: string; readonly queue: string; readonly amqpUrl?: string | undefined },
+  { redisUrl, queue, amqpUrl, canvasQueue = '' }: ClientSettings,
   what: string,
   numbers: readonly number[],
 ): Promise<T> {
@@ -67,6 +71,7 @@ export async function driveClient<T>(
     env: {
       ...process.env,
       BENCH_QUEUE: queue,
+      BENCH_CANVAS_QUEUE: canvasQueue,
       CELERY_BROKER_URL: amqpUrl ?? redisUrl,
       CELERY_RESULT_BACKEND: redisUrl,
       PYTHONDONTWRITEBYTECODE: '1',

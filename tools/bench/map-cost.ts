@@ -27,6 +27,7 @@ export async function mapCost({ feed, redis, operatorPid }: Bench, name: string,
   return { seconds: value.sentToEndMs / 1000, operatorSeconds, operatorMb, redisMb: peak - before.redis };
 }
 
-async function usedMb(redis: Redis): Promise<number> {
+/** Redis' own figure of its memory. */
+export async function usedMb(redis: Redis): Promise<number> {
   return Number(/used_memory:(\d+)/.exec(await redis.info('memory'))?.[1]) / 1e6;
 }

@@ -26,6 +26,7 @@ import { stepRow } from './rows/step.ts';
 import { taskCostRow } from './rows/task-cost.ts';
 import { throughputRow } from './rows/throughput.ts';
 import { timersRow } from './rows/timers.ts';
+import { waitingRow } from './rows/waiting.ts';
 import { writesRow } from './rows/writes.ts';
 import { writtenOutRow } from './rows/written-out.ts';
 
@@ -63,5 +64,6 @@ export const rows: readonly Row[] = [
   everyTaskRow,
   growthRow,
   leaderRow,
+  waitingRow,
   liveRow,
 ];

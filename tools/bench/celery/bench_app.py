@@ -119,11 +119,15 @@ def uploads(times: int, length: int) -> "dict[str, float]":
     return {"ms": now() - began}
 
 
-def uploads_through_arpeggio(times: int, length: int) -> "dict[str, float]":
-    import arpeggio_celery
+def samples() -> "dict[str, str]":
+    """The messages of two chains of three, as they would stand in Redis. Nothing is sent."""
+    from unittest import mock
 
-    arpeggio_celery.install(app, fallback=False)
-    return uploads(times, length)
+    with mock.patch("kombu.transport.redis.Channel._put") as put:
+        for countdown in (None, 86_400):
+            chain(noop.s(), noop.s(), noop.s()).apply_async(countdown=countdown)
+    first, second = (json.dumps(call.args[1]) for call in put.call_args_list)
+    return {"now": first, "tomorrow": second}
 
 
 def countdowns(tasks, seconds):
@@ -154,5 +158,9 @@ def publish(messages, *_):
 if __name__ == "__main__":
     what, *numbers = sys.argv[1:]
     known = {f.__name__: f for f in (chains, stamped, spans, groups, chords, many, countdowns, lateness, publish)}
-    known.update(uploads=uploads, uploads_through_arpeggio=uploads_through_arpeggio)
+    known.update(uploads=uploads, samples=samples)
+    if os.environ.get("BENCH_CANVAS_QUEUE"):
+        import arpeggio_celery
+
+        arpeggio_celery.install(app, queue=os.environ["BENCH_CANVAS_QUEUE"], fallback=False)
     print(json.dumps(known[what](*map(int, numbers))))

@@ -1,5 +1,5 @@
 import { until } from '../../cluster/kube-api.ts';
-import type { Bench } from '../bench.ts';
+import { dueIn } from '../due-in.ts';
 import { each } from '../each.ts';
 import { residentMb } from '../process-usage.ts';
 import type { Row } from '../row.ts';
@@ -38,7 +38,11 @@ export const liveRow: Row = {
     await namespace.create('TaskQueue', 'nobody', {});
     const names = Array.from({ length: workflows }, (_, index) => `live-${index}`);
     await each(names, (name) => feed.create(name, { chain: [{ task: 'noop', queue: 'nobody' }, { task: 'noop' }] }));
-    await until(`${workflows} tasks are due`, patienceMs(options), async () => (await dueIn(bench)) === workflows);
+    await until(
+      `${workflows} tasks are due`,
+      patienceMs(options),
+      async () => (await dueIn(bench, 'nobody')) === workflows,
+    );
     await steady(bench, LOOK_MS);
     const rss = residentMb(bench.operatorPid);
     await operators.end('SIGTERM');
@@ -50,10 +54,3 @@ export const liveRow: Row = {
     return { rss, restart: (performance.now() - startedMs - LOOK_MS) / 1000 };
   },
 };
-
-/** The number of tasks that the TaskQueue's status counts as waiting or held back. */
-async function dueIn({ api, namespace }: Bench): Promise<number> {
-  const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace.name}/taskqueues/nobody`;
-  const { status } = (await api.expect('GET', path)) as { status?: { waiting?: number; held?: number } };
-  return (status?.waiting ?? 0) + (status?.held ?? 0);
-}

@@ -11,6 +11,7 @@ import type { Row, Turns, Values } from '../row.ts';
 import { counted, repeats, waitMs } from '../size.ts';
 
 const length = 3;
+const canvasQueue = 'workflows';
 const warmUps = 200;
 /** A round takes a minute on each side. */
 const rounds = 1;
@@ -42,7 +43,7 @@ export const smallCanvasesRow: Row = {
     },
   ],
   ours: (bench, turns) =>
-    withCeleryPool(bench, () => withCanvasQueue(bench, 'workflows', () => measured(bench, turns))),
+    withCeleryPool(bench, () => withCanvasQueue(bench, canvasQueue, () => measured(bench, turns))),
   peers: {
     Celery: (peer, { inTurns }) =>
       withPeerAsInPool(peer, async (asInPool) => {
@@ -62,8 +63,8 @@ function chainsOf(options: BenchOptions): number {
 async function measured({ api, options, redisUrl, operatorPid }: Bench, { inTurns }: Turns): Promise<Values> {
   const writes = (): Promise<number> => apiWrites(api, /resource="(workflows|events)"/);
   const send = async (chains: number): Promise<Took> => {
-    const client = { redisUrl, queue: poolQueueInRedis };
-    const took = await driveClient<Took>(client, 'uploads_through_arpeggio', [chains, length]);
+    const client = { redisUrl, queue: poolQueueInRedis, canvasQueue };
+    const took = await driveClient<Took>(client, 'uploads', [chains, length]);
     await sleep(waitMs(options, settleMs));
     return took;
   };

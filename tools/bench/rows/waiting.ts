@@ -1,0 +1,131 @@
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { collectionPath, resources } from '#io/kube/resource.ts';
+import { until } from '../../cluster/kube-api.ts';
+import type { Bench } from '../bench.ts';
+import { withChainClient } from '../canvas-queue.ts';
+import { driveClient } from '../celery-peer.ts';
+import { dueIn } from '../due-in.ts';
+import { usedMb } from '../map-cost.ts';
+import { median } from '../percentile.ts';
+import { cpuSeconds, residentMb } from '../process-usage.ts';
+import type { Row, Values } from '../row.ts';
+import { sentAndRead, type ChainClient } from '../sent-and-read.ts';
+import { counted, patienceMs, repeats, sized, waitMs } from '../size.ts';
+import { stagedQueue } from '../staged-queue.ts';
+import { steady } from '../steady.ts';
+
+const usual = 100_000;
+const quickChains = 21;
+const canvasQueue = 'waiting';
+const withoutWorkers = 'waiting-nobody';
+const A_CALL = 1000;
+const STEADY_MS = 1000;
+/** Node returns unused memory after some idle seconds. */
+const QUIET_MS = 10_000;
+
+/** Small runs that only wait. The row empties Redis before and after, so only rows with a new operator may follow it. */
+export const waitingRow: Row = {
+  id: 'waiting',
+  isHeavy: true,
+  figures: (options) => {
+    const runs = `${counted(sized(options, usual))} small runs that wait`;
+    const better = 'Lower';
+    return [
+      {
+        ...{ key: 'taken', what: `${runs}: in their queue → all taken`, unit: 's', better },
+        note: 'chains of 3 as the Python package sends them; nine in ten wait for a queue without workers, the others for a day',
+      },
+      { key: 'rss', what: `${runs}: operator, resident memory beyond that without`, unit: 'MB', better, target: 200 },
+      { key: 'redis', what: `${runs}: Redis, memory beyond that without`, unit: 'MB', better },
+      { key: 'idleCpu', what: 'operator before them, share of one core', unit: '%', better },
+      { key: 'cpu', what: `${runs}: operator, share of one core`, unit: '%', better },
+      { key: 'quick', what: `${runs}: chain of 3 beside them, sent → result read`, unit: 'ms', better },
+      { key: 'firstChain', what: `${runs}: new leader started → a chain of 3 has ended`, unit: 's', better },
+      { key: 'whole', what: `${runs}: new leader started → their queue's status counts all`, unit: 's', better },
+    ];
+  },
+  ours: async (bench) => {
+    const { api, namespace } = bench;
+    await afresh(bench);
+    await namespace.create('TaskQueue', withoutWorkers, {});
+    const values = await withChainClient(bench, canvasQueue, (client) => measure(bench, client));
+    await api.expect('DELETE', `${collectionPath(resources.taskQueues, namespace.name)}/${withoutWorkers}`);
+    await afresh(bench);
+    return values;
+  },
+};
+
+/** A new operator and an empty Redis: a process keeps the memory that it has needed once, and these runs never end. */
+async function afresh({ operators, redis }: Bench): Promise<void> {
+  await operators.end('SIGTERM');
+  await redis.flushall();
+  await operators.begin();
+}
+
+/** Two messages of the Python package. */
+type Samples = { readonly now: string; readonly tomorrow: string };
+
+async function measure(bench: Bench, client: ChainClient): Promise<Values> {
+  const { operators, options, redis, redisUrl } = bench;
+  const samples = await driveClient<Samples>({ redisUrl, queue: withoutWorkers, canvasQueue }, 'samples', []);
+  const quickSeconds = (): Promise<number> => sentAndRead(client, { count: 1 }, options);
+  const untilDue = (tasks: number): Promise<void> =>
+    until(`${tasks} tasks are due`, patienceMs(options), async () => (await dueIn(bench, withoutWorkers)) === tasks);
+  await quickSeconds();
+  const before = await atRest(bench);
+
+  const runs = sized(options, usual);
+  const due = runs - Math.floor(runs / 10);
+  const taken = await takenSeconds(bench, runs, (at) => (at % 10 === 9 ? samples.tomorrow : samples.now));
+  await untilDue(due);
+  const after = await atRest(bench);
+  const quick: number[] = [];
+  while (quick.length < repeats(options, quickChains)) quick.push((await quickSeconds()) * 1000);
+
+  await operators.end('SIGTERM');
+  // With one more, the count that the old leader has left in the status does not pass for that of the new one.
+  await redis.lpush(canvasQueue, withNewIds(samples.now));
+  const [firstChain, whole] = await Promise.all([quickSeconds(), secondsOf(untilDue(due + 1)), operators.begin()]);
+  const memory = { rss: after.rss - before.rss, redis: after.redis - before.redis };
+  return { taken, ...memory, idleCpu: before.cpu, cpu: after.cpu, quick: median(quick), firstChain, whole };
+}
+
+async function takenSeconds(bench: Bench, runs: number, sampleFor: (at: number) => string): Promise<number> {
+  const queue = stagedQueue({ name: canvasQueue, redisUrl: bench.redisUrl }, bench.redis);
+  for (let first = 0; first < runs; first += A_CALL)
+    await queue.stage(
+      Array.from({ length: Math.min(A_CALL, runs - first) }, (_, at) => withNewIds(sampleFor(first + at))),
+    );
+  await queue.open();
+  return secondsOf(until('all are taken', patienceMs(bench.options), async () => (await queue.waiting()) === 0));
+}
+
+async function atRest(bench: Bench): Promise<{ readonly cpu: number; readonly rss: number; readonly redis: number }> {
+  const { operatorPid, options, redis } = bench;
+  const quietMs = waitMs(options, QUIET_MS);
+  await steady(bench, waitMs(options, STEADY_MS));
+  await sleep(quietMs);
+  const before = cpuSeconds(operatorPid);
+  await sleep(quietMs);
+  const cpu = ((cpuSeconds(operatorPid) - before) / (quietMs / 1000)) * 100;
+  return { cpu, rss: residentMb(operatorPid), redis: await usedMb(redis) };
+}
+
+/** A copy of a message. Ids that were equal in it are equal again. */
+function withNewIds(message: string): string {
+  const ids = new Map<string, string>();
+  const renewed = (text: string): string =>
+    text.replaceAll(/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, (id) => {
+      ids.set(id, ids.get(id) ?? randomUUID());
+      return ids.get(id) ?? id;
+    });
+  const envelope = JSON.parse(renewed(message)) as { readonly body: string };
+  return JSON.stringify({ ...envelope, body: btoa(renewed(atob(envelope.body))) });
+}
+
+async function secondsOf(work: Promise<void>): Promise<number> {
+  const startedMs = performance.now();
+  await work;
+  return (performance.now() - startedMs) / 1000;
+}
