@@ -1,16 +1,16 @@
 import { randomBytes, randomUUID } from 'node:crypto';
-import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { stringifyJson } from '#core/base/json-text.ts';
+import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { controlExchange, encodeControlRequest, revokeRequest } from '#core/celery/control-message.ts';
-import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { objectlessAnnotation } from '#core/resources/objectless-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { redisHistoryStore } from '#io/history/redis/redis-history.ts';
-import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
+import { parseSmallState, storedRunOf } from '#io/objectless/small-state.ts';
+import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
+import { digestOf } from '#operator/controllers/workflow/workflow-plan.ts';
 import type { RunningOperator } from '#operator/operator.ts';
+import { call, chain, messageOf, nameOf, runKinds, siteIn, type Site } from '../support/canvas-site.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
@@ -30,7 +30,7 @@ beforeAll(async () => {
   lab = await openLabOnRedis('site', { url: redis.url(), stop: () => Promise.resolve() });
   await lab.space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
   await lab.space.create('TaskQueue', 'curious', { canvases: { workflowAfter: '1s' } });
-  site = await siteIn('site', redis.client());
+  site = await siteIn(lab, 'site', redis.client());
   operator = await operate();
   lab.open('open');
 });
@@ -40,80 +40,64 @@ afterAll(async () => {
   await lab.stop();
 });
 
-const call = (task: string, gate: string, options = {}) => ({ task, args: [gate], options });
-const chain = (...tasks: object[]) => ({ task: 'celery.chain', subtask_type: 'chain', kwargs: { tasks } });
-const nameOf = (id: string): string => `canvas-${id}`;
-
-function messageOf(canvas: object, queue: string, id: string): string {
-  const texts = { argsText: stringifyJson([canvas]), kwargsText: stringifyJson({}) };
-  return encodeTaskMessage({ id, task: 'arpeggio.run', ...texts, queue, deliveryTag: id });
-}
-
-type Site = Awaited<ReturnType<typeof siteIn>>;
-
-/** What a client and the data API see of a namespace. */
-async function siteIn(namespace: string, client: Redis) {
-  const { metadata } = (await lab.cluster.api.expect('GET', `/api/v1/namespaces/${namespace}`)) as Workflow;
-  const place = { client, prefix: '', namespaceUid: metadata.uid };
-  const resultOf = async (id: string): Promise<{ status?: string; result?: unknown }> =>
-    JSON.parse((await client.get(`celery-task-meta-${id}`)) ?? '{}') as object;
-  return {
-    client,
-    resultOf,
-    store: new RedisObjectlessStore({ ...place, connection: 'arpeggio' }),
-    past: () => redisHistoryStore(place).pageAfter(undefined, 1_000),
-    send: async (canvas: object, queue = 'patient', id: string = randomUUID()): Promise<string> => {
-      await client.lpush(queue, messageOf(canvas, queue, id));
-      return id;
-    },
-    untilEnd: (id: string, status: string) => expect.poll(() => resultOf(id)).toMatchObject({ status }),
-    objects: async () =>
-      ((await lab.cluster.api.expect('GET', `${group}/namespaces/${namespace}/workflows`)) as { items: Workflow[] })
-        .items,
-  };
-}
-
 async function untilObject(id: string): Promise<void> {
   await expect.poll(() => lab.isThere(nameOf(id))).toBe(true);
   await lab.untilStatus(nameOf(id), ({ runUid }) => runUid !== undefined);
   await expect.poll(() => site.store.read(nameOf(id))).toBeUndefined();
 }
 
-test('a run gives its client progress and result, is in the history, and leaves nothing at the API server', async () => {
-  const id = await site.send(chain(call('gate', 'open'), call('gate', 'first')));
-  await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'PROGRESS', result: { done: 1, total: 2 } });
-  lab.open('first');
-  await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'SUCCESS', result: 'first' });
-  await expect.poll(() => site.store.counts()).toEqual({ Live: 0, Succeeded: 1, Failed: 0 });
-  expect(await site.past()).toMatchObject([{ summary: { workflow: nameOf(id), state: 'Succeeded', done: 2 } }]);
-  expect([await site.objects(), await lab.eventsOf(nameOf(id))]).toEqual([[], []]);
+test.each(runKinds)(
+  'a %s run gives its client progress and result, is in the history, and leaves nothing at the API server',
+  async (kind) => {
+    const [gate, { Succeeded }] = [`first-${kind}`, await site.store.counts()];
+    const canvas = chain(call('gate', 'open'), call('gate', gate));
+    const id = await site.send(canvas, { kind });
+    await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'PROGRESS', result: { done: 1, total: 2 } });
+    expect(await site.kindOf(id)).toBe(kind);
+    lab.open(gate);
+    await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'SUCCESS', result: gate });
+    await expect.poll(() => site.store.counts()).toEqual({ Live: 0, Succeeded: Succeeded + 1, Failed: 0 });
+    expect((await site.past()).filter(({ summary }) => summary.workflow === nameOf(id))).toMatchObject([
+      { summary: { state: 'Succeeded', done: 2 } },
+    ]);
+    expect([await site.objects(), await lab.eventsOf(nameOf(id))]).toEqual([[], []]);
 
-  // The same message again, as after a crash before it left its queue.
-  await site.send(chain(call('gate', 'open'), call('gate', 'first')), 'patient', id);
-  await site.untilEnd(await site.send(call('gate', 'open')), 'SUCCESS');
-  expect(lab.calls('first')).toHaveLength(1);
-});
+    // The same message again, as after a crash before it left its queue.
+    await site.send(canvas, { id, kind });
+    await site.untilEnd(await site.send(call('gate', 'open'), { kind }), 'SUCCESS');
+    await expect.poll(() => site.store.counts()).toEqual({ Live: 0, Succeeded: Succeeded + 2, Failed: 0 });
+    expect(lab.calls(gate)).toHaveLength(1);
+  },
+);
 
-test('a run whose task takes long gets a Workflow that steers it, and one that waits in a queue gets none', async () => {
-  const waits = await site.send(call('gate', 'open', { queue: 'nobody' }), 'curious');
-  const id = await site.send(chain(call('gate', 'long'), call('gate', 'after-long')), 'curious');
-  await untilObject(id);
-  await lab.patch(nameOf(id), { suspend: true });
-  await lab.untilState(nameOf(id), 'Suspended');
-  lab.open('long');
-  await lab.untilStatus(nameOf(id), ({ done }) => done === 1);
-  expect(lab.calls('after-long')).toEqual([]);
-  await lab.patch(nameOf(id), { suspend: false });
-  await lab.untilCalled('after-long');
-  await lab.delete(nameOf(id));
-  await site.untilEnd(id, 'REVOKED');
-  expect([lab.calls('long').length, await lab.isThere(nameOf(waits))]).toEqual([1, false]);
+test.each(runKinds)(
+  'a %s run whose task takes long gets a Workflow that steers it, and one that waits in a queue gets none',
+  async (kind) => {
+    const [long, after] = [`long-${kind}`, `after-long-${kind}`];
+    const waits = await site.send(call('gate', 'open', { queue: 'nobody' }), { queue: 'curious', kind });
+    const id = await site.send(chain(call('gate', long), call('gate', after)), { queue: 'curious', kind });
+    await untilObject(id);
+    await lab.patch(nameOf(id), { suspend: true });
+    await lab.untilState(nameOf(id), 'Suspended');
+    lab.open(long);
+    await lab.untilStatus(nameOf(id), ({ done }) => done === 1);
+    expect(lab.calls(after)).toEqual([]);
+    await lab.patch(nameOf(id), { suspend: false });
+    await lab.untilCalled(after);
+    await lab.delete(nameOf(id));
+    await site.untilEnd(id, 'REVOKED');
+    expect([lab.calls(long).length, await lab.isThere(nameOf(waits)), await site.kindOf(waits)]).toEqual([
+      1,
+      false,
+      kind,
+    ]);
 
-  await site.client.publish(`/0.${controlExchange}`, encodeControlRequest(revokeRequest([waits]), 'tag'));
-  await site.untilEnd(waits, 'REVOKED');
-  await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
-  expect([await site.client.llen('nobody'), await lab.isThere(nameOf(waits))]).toEqual([0, false]);
-});
+    await site.client.publish(`/0.${controlExchange}`, encodeControlRequest(revokeRequest([waits]), 'tag'));
+    await site.untilEnd(waits, 'REVOKED');
+    await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
+    expect([await site.client.llen('nobody'), await lab.isThere(nameOf(waits))]).toEqual([0, false]);
+  },
+);
 
 test('a failed run gets its Workflow, whose retry repeats only what failed', async () => {
   lab.open('before');
@@ -128,28 +112,33 @@ test('a failed run gets its Workflow, whose retry repeats only what failed', asy
   expect((await site.past()).filter(({ summary }) => summary.workflow === nameOf(id))).toHaveLength(1);
 });
 
-test('a run is cancelled and retried without an object, and gets one when it is asked for', async () => {
-  const id = await site.send(call('gate', 'steered'));
-  await lab.untilCalled('steered');
-  await site.store.ask(nameOf(id), 'Cancel');
-  await site.untilEnd(id, 'REVOKED');
-  lab.open('steered');
-  await site.store.ask(nameOf(id), 'Retry');
-  await site.untilEnd(id, 'SUCCESS');
-  await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
-  expect(await lab.isThere(nameOf(id))).toBe(false);
-  await site.store.ask(nameOf(id), 'Workflow');
-  await untilObject(id);
-  expect(await lab.space.workflowStatus(nameOf(id))).toMatchObject({ state: 'Succeeded', round: 1, result: 'steered' });
-  expect(lab.calls('steered')).toHaveLength(2);
-});
+test.each(runKinds)(
+  'a %s run is cancelled and retried without an object, and gets one when it is asked for',
+  async (kind) => {
+    const gate = `steered-${kind}`;
+    const id = await site.send(call('gate', gate), { kind });
+    await lab.untilCalled(gate);
+    expect(await site.kindOf(id)).toBe(kind);
+    await site.store.ask(nameOf(id), 'Cancel');
+    await site.untilEnd(id, 'REVOKED');
+    lab.open(gate);
+    await site.store.ask(nameOf(id), 'Retry');
+    await site.untilEnd(id, 'SUCCESS');
+    await expect.poll(async () => (await site.store.counts()).Live).toBe(0);
+    expect(await lab.isThere(nameOf(id))).toBe(false);
+    await site.store.ask(nameOf(id), 'Workflow');
+    await untilObject(id);
+    expect(await lab.space.workflowStatus(nameOf(id))).toMatchObject({ state: 'Succeeded', round: 1, result: gate });
+    expect(lab.calls(gate)).toHaveLength(2);
+  },
+);
 
 test('a canvas that is too large for an object gets an abridged one at once, and runs on under the next leader', async () => {
   await lab.space.create('TaskQueue', 'objects', { canvases: {} });
   const large = { task: 'gate', args: [randomBytes(900_000).toString('hex'), 'open'] };
   const id = await site.send(
     chain(call('gate', 'large'), large, { ...large, args: [randomBytes(900_000).toString('hex'), 'open'] }),
-    'objects',
+    { queue: 'objects' },
   );
   await untilObject(id);
   await lab.untilCalled('large');
@@ -167,7 +156,7 @@ test('a canvas that is too large for an object gets an abridged one at once, and
 test('hidden arguments reach the retry under the next leader, and nothing that a viewer reads', async () => {
   const hiding = { argsrepr: '(***)' };
   const id = await site.send(chain(call('gate', 'open'), { ...call('fickle', 'sesame', hiding), immutable: true }));
-  const quiet = await site.send(call('gate', 'open', hiding));
+  const quiet = await site.send(call('gate', 'open', hiding), { kind: 'usual' });
   await Promise.all([site.untilEnd(id, 'FAILURE'), site.untilEnd(quiet, 'SUCCESS'), untilObject(id)]);
   await lab.untilEvents(nameOf(id), ['Warning Failed']);
   await operator.stop();
@@ -181,28 +170,30 @@ test('hidden arguments reach the retry under the next leader, and nothing that a
   expect(JSON.stringify(specs)).not.toContain('sesame');
 });
 
-test('the next leader goes on with a run, and takes none for a forgotten one', async () => {
-  const id = await site.send(chain(call('gate', 'across'), call('gate', 'open')));
-  const queued = await site.send(call('gate', 'open', { queue: 'nobody' }));
-  await lab.untilCalled('across');
-  await expect.poll(() => site.client.llen('nobody')).toBe(1);
-  const uid = (await site.store.read(nameOf(queued)))?.metadata.uid ?? '';
+test('the next leader goes on with runs, and takes none for a forgotten one', async () => {
+  const sendBoth = (canvas: object) => Promise.all(runKinds.map((kind) => site.send(canvas, { kind })));
+  const ids = await sendBoth(chain(call('gate', 'across'), call('gate', 'open')));
+  const queued = await sendBoth(call('gate', 'open', { queue: 'nobody' }));
+  await lab.untilCalled('across', 2);
+  await expect.poll(() => site.client.llen('nobody')).toBe(2);
+  const uid = (await site.store.read(nameOf(queued[1] ?? '')))?.metadata.uid ?? '';
   await operator.stop();
   // Its sweep shows that the next leader has searched for forgotten runs.
   const registry = new RunKeys('').registry(0);
   await site.client.hset(registry, '000000000001', '00000000-0001-4000-8000-000000000000');
   operator = await operate();
   await expect.poll(() => site.client.hexists(registry, '000000000001')).toBe(0);
-  expect([await site.client.llen('nobody'), await site.client.ttl(new RunKeys('').head(uid))]).toEqual([1, -1]);
+  expect([await site.client.llen('nobody'), await site.client.ttl(new RunKeys('').head(uid))]).toEqual([2, -1]);
+  expect(await Promise.all([...ids, ...queued].map(site.kindOf))).toEqual([...runKinds, ...runKinds]);
   lab.open('across');
-  await site.untilEnd(id, 'SUCCESS');
-  expect(lab.calls('across')).toHaveLength(1);
-  await site.store.ask(nameOf(queued), 'Cancel');
-  await site.untilEnd(queued, 'REVOKED');
+  for (const id of ids) await site.untilEnd(id, 'SUCCESS');
+  expect(lab.calls('across')).toHaveLength(2);
+  for (const id of queued) await site.store.ask(nameOf(id), 'Cancel');
+  for (const id of queued) await site.untilEnd(id, 'REVOKED');
 });
 
 test('the next leader completes a hand-over, and no other Workflow gets the run', async () => {
-  const id = await site.send(call('gate', 'halfway'));
+  const id = await site.send(call('gate', 'halfway'), { kind: 'usual' });
   await lab.untilCalled('halfway');
   await operator.stop();
   const run = await site.store.read(nameOf(id));
@@ -228,6 +219,23 @@ test('the next leader completes a hand-over, and no other Workflow gets the run'
   expect([lab.calls('halfway').length, (await other.workflowStatus(nameOf(id))).runUid]).toEqual([1, undefined]);
 });
 
+test('the next leader completes the hand-over of a small run that the run store has already', async () => {
+  const id = await site.send(chain(call('gate', 'between'), call('gate', 'after-between')));
+  await lab.untilCalled('between');
+  await operator.stop();
+  const [{ uid = '', state = '' } = {}] = await site.store.readSmall([nameOf(id)]);
+  const { metadata, spec } = (await site.store.read(nameOf(id)))!;
+  const stored = storedRunOf(parseSmallState(state)!, { uid, digest: digestOf({ metadata, spec } as Workflow) });
+  const [runs, run48] = [new RedisRunStore({ client: site.client, prefix: '' }), run48Of(uid)];
+  const fence = await runs.takeShard(shardOf(run48));
+  expect(await runs.restore({ uid, run48 }, { ...stored, fence })).toMatchObject({ ok: true });
+  operator = await operate();
+  await expect.poll(() => site.kindOf(id)).toBe('usual');
+  for (const gate of ['between', 'after-between']) lab.open(gate);
+  await site.untilEnd(id, 'SUCCESS');
+  expect([lab.calls('between').length, lab.calls('after-between').length]).toEqual([1, 1]);
+});
+
 test('a run that its leader knows outlives a loss of all data, and waits for its route', async () => {
   const id = await site.send(call('gate', 'open', { queue: 'late' }));
   const stateOf = async () => (await site.store.read(nameOf(id)))?.status?.state;
@@ -241,7 +249,7 @@ test('a run that its leader knows outlives a loss of all data, and waits for its
 
 test('after a loss of data hidden arguments serve their run, but no retry, which ends as Invalid', async () => {
   const hidden = { ...call('fickle', 'lost-secret', { argsrepr: '(***)' }), immutable: true };
-  const id = await site.send(chain(call('gate', 'wiped'), hidden), 'objects');
+  const id = await site.send(chain(call('gate', 'wiped'), hidden), { queue: 'objects' });
   await Promise.all([lab.untilCalled('wiped'), untilObject(id)]);
   await site.client.flushdb();
   lab.open('wiped');
@@ -272,14 +280,17 @@ test('runs get their Workflows when the last TaskQueue goes, and end when their 
     const space = await openTestNamespace(lab.cluster.api, namespace, redis.url(db));
     await space.create('TaskQueue', 'default', {});
     await space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
-    const there = await siteIn(namespace, redis.client({ db }));
-    const id = await there.send(call('gate', 'open'));
-    await expect.poll(() => there.client.llen('default')).toBe(1);
-    return { ...there, id };
+    const there = await siteIn(lab, namespace, redis.client({ db }));
+    const ids = await Promise.all(runKinds.map((kind) => there.send(call('gate', 'open'), { kind })));
+    await expect.poll(() => there.client.llen('default')).toBe(2);
+    expect(await Promise.all(ids.map(there.kindOf))).toEqual(runKinds);
+    return { ...there, ids };
   };
   const [left, going] = await Promise.all([open('left', 1), open('going', 2)]);
   await lab.cluster.api.expect('DELETE', `${group}/namespaces/left/taskqueues`);
-  await expect.poll(left.objects).toMatchObject([{ status: { runUid: expect.any(String) as unknown } }]);
+  await expect
+    .poll(left.objects)
+    .toMatchObject(runKinds.map(() => ({ status: { runUid: expect.any(String) as unknown } })));
 
   // This keeps the Secret, without which nobody could be told.
   const kept = { metadata: { finalizers: ['example.com/kept'] } };
@@ -291,7 +302,7 @@ test('runs get their Workflows when the last TaskQueue goes, and end when their 
   );
   await lab.cluster.api.expect('DELETE', '/api/v1/namespaces/going');
   await lab.cluster.api.expect('DELETE', `${group}/namespaces/going/taskqueues`);
-  await going.untilEnd(going.id, 'REVOKED');
+  for (const id of going.ids) await going.untilEnd(id, 'REVOKED');
   await expect.poll(async () => [await going.client.keys('arp:runs:*'), await going.store.uids()]).toEqual([[], []]);
   const freed = { metadata: { finalizers: null } };
   await lab.cluster.api.call(
@@ -306,7 +317,7 @@ test('on RabbitMQ each canvas runs once while the leader changes', async () => {
   const space = await openTestNamespace(lab.cluster.api, 'rabbit', redis.url(3), { broker: rabbit.url });
   await space.create('TaskQueue', 'default', {});
   await space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h', maxRunning: 20 } });
-  const there = await siteIn('rabbit', redis.client({ db: 3 }));
+  const there = await siteIn(lab, 'rabbit', redis.client({ db: 3 }));
   const worker = await lab.startWorker({
     url: rabbit.url,
     podUid: 'rabbit',
@@ -316,10 +327,13 @@ test('on RabbitMQ each canvas runs once while the leader changes', async () => {
   try {
     await expect.poll(async () => (await transport.waiting(['patient'])).get('patient')).toBe(0);
     const ids = Array.from({ length: 60 }, () => randomUUID());
-    const texts = [...ids, ...ids.slice(0, 10)].map((id) => messageOf(call('gate', 'rabbit'), 'patient', id));
+    const texts = [...ids, ...ids.slice(0, 10)].map((id, at) =>
+      messageOf(call('gate', 'rabbit'), 'patient', id, runKinds[at % 2]),
+    );
     await transport.publish(texts.map((text) => ({ queue: 'patient', priority: 0, text })));
     await lab.untilCalled('rabbit');
     await expect.poll(async () => (await there.store.counts()).Live).toBe(20);
+    expect(new Set(await Promise.all(ids.map(there.kindOf)))).toEqual(new Set([...runKinds, undefined]));
     lab.open('rabbit');
     await operator.stop();
     operator = await operate();

@@ -30,6 +30,7 @@ async function openWith(reflectors: object, share = allNamespaces): Promise<Prom
     term: () => ({
       loops: new Map(),
       workflows: () => [],
+      smallRuns: () => [],
       share,
       connections: { listReady: () => [], namespaces: () => new Set<string>() },
     }),

@@ -7,6 +7,8 @@ import { Allowance } from '#operator/objectless/allowance.ts';
 import type { ObjectlessOptions } from '#operator/objectless/objectless-options.ts';
 import { ObjectlessRuns } from '#operator/objectless/objectless-runs.ts';
 import { newObjectlessUid, tagOf } from '#operator/objectless/objectless-uid.ts';
+import { Window } from '#operator/runs/window/window.ts';
+import { HandClock } from '../../support/hand-clock.ts';
 
 const queueIn = (namespace: string): TaskQueue =>
   ({
@@ -23,14 +25,19 @@ afterEach(() => {
 async function operate(store: MemoryObjectlessStore): Promise<ObjectlessRuns> {
   const subscribe = () => () => undefined;
   const queues = [queueIn('shop'), queueIn('bank')];
-  const ready = { state: 'Ready', connection: {} };
+  const ready = { state: 'Ready', connection: { ref: { namespace: 'shop', name: 'main' } } };
+  const clock = new HandClock();
+  const window = new Window({ clock, capacityOf: () => undefined, onRoom: () => undefined });
+  const engine = { host: { clock, storeClock: clock, window, welcome: () => undefined } };
   const runs = new ObjectlessRuns({
     reflectors: {
       workflows: { subscribe, get: () => undefined },
       taskQueues: { subscribe, list: () => queues, group: () => queues },
+      workerPools: { subscribe },
     },
     connections: { subscribe, get: () => ready },
-    ...{ engines: { engines: () => [] }, nowMs: () => 0, timers: processTimers, isLeading: () => true },
+    engines: { engines: () => [], onOpen: subscribe, get: () => ({ engine }) },
+    ...{ config: { memoryBytes: 2 ** 30 }, nowMs: () => 0, timers: processTimers, isLeading: () => true },
     storeOn: () => Promise.resolve(store),
   } as unknown as ObjectlessOptions);
   opened.push(runs);

@@ -10,6 +10,7 @@ const ref = { namespace: 'ml', name: 'arpeggio' };
 const deletedAt = '2026-01-01T00:00:30Z';
 const taskOf = (run48: string) => encodeTaskId({ run48, round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });
 const [own, shared, foreign] = [taskOf('00000000000a'), taskOf('00000000000b'), 'a-celery-client-s'];
+const sharedSmall = taskOf('00000000000c');
 const workflowOf = (namespace: string, creationTimestamp: string, run = '') =>
   ({ metadata: { name: 'w', namespace, creationTimestamp }, spec: {}, status: { run } }) as unknown as Workflow;
 
@@ -30,12 +31,18 @@ async function watch(
   };
   const unwanted = new DeletedNamespaces();
   const workflows = { list: () => [workflowOf('other', deletedAt, '00000000000b')] };
+  const homes: Record<string, { readonly home: string }> = {
+    '00000000000a': { home: 'ml' },
+    '00000000000c': { home: 'other' },
+  };
+  const smallRun = (run48: string, home = homes[run48]?.home) =>
+    homes[run48]?.home === home ? homes[run48] : undefined;
   const namespace = JSON.stringify({ metadata: { deletionTimestamp: namespaceDeletedAt } });
   const bench = benchOf(
     { stopUnwantedTasks },
     {
       ...{ deletedNamespaces: unwanted, reflectors: { pods: { group: () => [pod] }, workflows } },
-      ...{ client: { call: () => Promise.resolve(namespace) }, objectless: { list: () => [] } },
+      ...{ client: { call: () => Promise.resolve(namespace) }, objectless: { list: () => [], smallRun } },
     },
   );
   unwanted.subscribe((name) => told.push(name));
@@ -49,7 +56,7 @@ async function watch(
 }
 
 test('in a namespace that goes, runs are cancelled at once, and what has not heard of it is told again', async () => {
-  const { unwanted, revoked, told, takenBack } = await watch(deletedAt, deletedAt, [own, shared, foreign]);
+  const { unwanted, revoked, told, takenBack } = await watch(deletedAt, deletedAt, [own, shared, sharedSmall, foreign]);
   expect([told, revoked, takenBack]).toEqual([['ml'], [[own], [own]], 0]);
   expect(unwanted.isGoing(workflowOf('ml', '2026-01-01T00:00:30Z'))).toBe(true);
   expect(unwanted.isGoing(workflowOf('other', '2026-01-01T00:00:00Z'))).toBe(false);
