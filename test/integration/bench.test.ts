@@ -62,10 +62,11 @@ it('rows that cannot finish fail the command, and the table still names the figu
   expect(stdout).toMatch(/^FAILED: row throughput: .*ENOENT/m);
 
   const { figures, failures } = reportIn('failed.json');
-  expect(failures).toHaveLength(7);
+  expect(failures).toHaveLength(8);
   expect(figures.map(({ row, key, ratioTarget }) => `${row}.${key} ${ratioTarget?.times ?? 0}`)).toEqual([
     ...['fan-out.chord10000 1.5', 'fan-out.map10000 4'],
     ...['throughput.worker 1.5', 'throughput.threads 0.8', 'throughput.operator 1.2'],
     ...['redis.chain 4', 'rabbitmq.chain 1.5', 'small-canvases.all 1.2', 'small-chains.all 1.5', 'many.all5000 0.4'],
+    ...['behind.objectless 1', 'behind.defaults 1'],
   ]);
 });

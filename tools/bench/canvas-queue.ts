@@ -9,11 +9,18 @@ import { each } from './each.ts';
 import type { ChainClient } from './sent-and-read.ts';
 import { patienceMs } from './size.ts';
 
-/** A TaskQueue that takes canvases from clients and runs them without objects. It is deleted after `use`. */
-export async function withCanvasQueue<T>(bench: Bench, name: string, use: () => Promise<T>): Promise<T> {
+/** No run may get an object, however slow the machine is. */
+const withoutObjects: object = { workflowAfter: '1h' };
+
+/** A TaskQueue that takes canvases from clients. It is deleted after `use`. */
+export async function withCanvasQueue<T>(
+  bench: Bench,
+  name: string,
+  use: () => Promise<T>,
+  canvases = withoutObjects,
+): Promise<T> {
   const { api, namespace, options, redis } = bench;
-  // No run may get an object, however slow the machine is.
-  await namespace.create('TaskQueue', name, { canvases: { workflowAfter: '1h' } });
+  await namespace.create('TaskQueue', name, { canvases });
   try {
     await until(`clients see that ${name} takes canvases`, patienceMs(options), async () =>
       takesCanvases((await redis.hget(new BrokerKeys('').traffic, name)) ?? ''),

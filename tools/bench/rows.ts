@@ -1,5 +1,6 @@
 import type { Row } from './row.ts';
 import { aheadRow } from './rows/ahead.ts';
+import { behindRow } from './rows/behind.ts';
 import { brokerRow } from './rows/brokers.ts';
 import { celeryPoolRow } from './rows/celery-pool.ts';
 import { chainRow } from './rows/chain.ts';
@@ -32,7 +33,7 @@ import { writtenOutRow } from './rows/written-out.ts';
 
 /**
  * Rows in the order of measurement. Rows that need a fresh operator come first; the memory after all work comes late;
- * rows that replace the operator come last.
+ * rows that replace the operator or leave runs behind come last.
  */
 export const rows: readonly Row[] = [
   idleRow,
@@ -64,6 +65,7 @@ export const rows: readonly Row[] = [
   everyTaskRow,
   growthRow,
   leaderRow,
+  behindRow,
   waitingRow,
   liveRow,
 ];

@@ -105,7 +105,7 @@ def many(tasks, *_):
     return {"postMs": posted - began, "endedMs": now() - posted}
 
 
-def uploads(times: int, length: int) -> "dict[str, float]":
+def uploads(times: int, length: int, *, look_every: float = 0.02) -> "dict[str, float]":
     """Sends all chains, and then reads their results."""
     began = now()
     results = [chain(*[noop.s() for _ in range(length)]).apply_async() for _ in range(times)]
@@ -114,9 +114,17 @@ def uploads(times: int, length: int) -> "dict[str, float]":
         while not result.ready():
             if now() - began > 900_000:
                 raise TimeoutError(f"{result.id} has not ended")
-            time.sleep(0.02)
+            time.sleep(look_every)
         result.maybe_throw()
     return {"ms": now() - began}
+
+
+def behind(waiting: int) -> "dict[str, float]":
+    """Times one chain that is sent just after many others, which wait for a queue without workers."""
+    uploads(1, 3)
+    for _ in range(waiting):
+        chain(*[noop.s().set(queue="bench-no-workers") for _ in range(3)]).apply_async()
+    return uploads(1, 3, look_every=0.002)
 
 
 def samples() -> "dict[str, str]":
@@ -158,7 +166,7 @@ def publish(messages, *_):
 if __name__ == "__main__":
     what, *numbers = sys.argv[1:]
     known = {f.__name__: f for f in (chains, stamped, spans, groups, chords, many, countdowns, lateness, publish)}
-    known.update(uploads=uploads, samples=samples)
+    known.update(uploads=uploads, behind=behind, samples=samples)
     if os.environ.get("BENCH_CANVAS_QUEUE"):
         import arpeggio_celery
 

@@ -1,0 +1,54 @@
+import { collectionPath, resources } from '#io/kube/resource.ts';
+import type { Bench } from '../bench.ts';
+import { deleteCanvasWorkflows, withCanvasQueue } from '../canvas-queue.ts';
+import { driveClient } from '../celery-peer.ts';
+import { poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '../celery-pool.ts';
+import type { Figure, Row, Values } from '../row.ts';
+import { counted, sized } from '../size.ts';
+
+/** More than the default of `maxRunning`, with and without `workflowAfter`. */
+const usual = 1200;
+/** As in bench_app.py. */
+const withoutWorkers = 'bench-no-workers';
+
+type Took = { readonly ms: number };
+
+/** Chains for one queue must not hold up those for another. Runs stay behind in Redis, so this row comes late. */
+export const behindRow: Row = {
+  id: 'behind',
+  figures: (options) => {
+    const figure = (key: string, settings: string): Figure => ({
+      key,
+      what: `Celery pool: chain of 3 behind ${counted(sized(options, usual))} that wait for another queue, ${settings}, sent → result read`,
+      unit: 'ms',
+      better: 'Lower',
+      ratioTarget: { times: 1, of: ['Celery'] },
+    });
+    return [figure('objectless', 'with workflowAfter'), figure('defaults', 'default settings')];
+  },
+  ours: async (bench) => {
+    const { api, namespace } = bench;
+    await namespace.create('TaskQueue', withoutWorkers, {});
+    const values = await withCeleryPool(bench, async () => ({
+      objectless: await behindMs(bench, 'behind-objectless', { workflowAfter: '1h' }),
+      defaults: await behindMs(bench, 'behind-defaults', {}),
+    }));
+    await deleteCanvasWorkflows(bench);
+    await api.expect('DELETE', `${collectionPath(resources.taskQueues, namespace.name)}/${withoutWorkers}`);
+    return values;
+  },
+  peers: {
+    Celery: (peer) =>
+      withPeerAsInPool(peer, async (asInPool): Promise<Values> => {
+        const { ms } = await asInPool.drive<Took>('behind', sized(peer.options, usual));
+        return { objectless: ms, defaults: ms };
+      }),
+  },
+};
+
+function behindMs(bench: Bench, canvasQueue: string, canvases: object): Promise<number> {
+  const client = { redisUrl: bench.redisUrl, queue: poolQueueInRedis, canvasQueue };
+  const drive = async (): Promise<number> =>
+    (await driveClient<Took>(client, 'behind', [sized(bench.options, usual)])).ms;
+  return withCanvasQueue(bench, canvasQueue, drive, canvases);
+}
