@@ -5,6 +5,8 @@ const unitMs: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h
  * undefined for any other text; the API server lets only valid durations into a spec.
  */
 export function parseDurationMs(text: string): number | undefined {
+  const unit = unitMs[text.at(-1) ?? ''];
+  if (unit !== undefined && /^[0-9]+.$/.test(text)) return Number(text.slice(0, -1)) * unit;
   if (!/^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$/.test(text)) return undefined;
   const parts = text.matchAll(/([0-9.]+)(ms|s|m|h)/g);
   const sum = [...parts].reduce((total, [, count = '', unit = '']) => total + Number(count) * (unitMs[unit] ?? 0), 0);

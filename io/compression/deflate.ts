@@ -8,3 +8,14 @@ const forShort = { windowBits: 12, memLevel: 3, chunkSize: 2_048 } as const;
 export function deflate(text: string): Buffer {
   return deflateRawSync(text, text.length <= shortText ? forShort : {});
 }
+
+/** Wraps a text of less than 64 KiB so that `inflateRawSync` reads it, without compressing it (RFC 1951, 3.2.4). */
+export function storedBlock(text: string): Buffer {
+  const length = Buffer.byteLength(text);
+  const block = Buffer.allocUnsafe(5 + length);
+  block[0] = 1;
+  block.writeUInt16LE(length, 1);
+  block.writeUInt16LE(0xffff - length, 3);
+  block.write(text, 5);
+  return block;
+}

@@ -9,6 +9,9 @@ import { isLivePod } from './pod-facts.ts';
 
 type Observed = CrewDeps['reflectors'];
 
+/** It is asked for each canvas. */
+const apps = new WeakMap<WorkerPool['spec'], string>();
+
 /** The pools that run a Celery app on a connection. */
 export function celeryPoolsOn(ref: ConnectionRef, reflectors: Observed): readonly WorkerPool[] {
   return reflectors.workerPools
@@ -18,9 +21,13 @@ export function celeryPoolsOn(ref: ConnectionRef, reflectors: Observed): readonl
 }
 
 /** Names the app that a pool runs. Pools with the same app have the same tasks and routes. */
-export function appOf({ spec: { image, celery, env, envFrom } }: WorkerPool): string {
-  const text = JSON.stringify([image, celery?.app, env, envFrom]);
-  return createHash('sha256').update(text).digest('hex').slice(0, 16);
+export function appOf({ spec }: WorkerPool): string {
+  const known = apps.get(spec);
+  if (known !== undefined) return known;
+  const text = JSON.stringify([spec.image, spec.celery?.app, spec.env, spec.envFrom]);
+  const app = createHash('sha256').update(text).digest('hex').slice(0, 16);
+  apps.set(spec, app);
+  return app;
 }
 
 export function poolAppsOn(ref: ConnectionRef, reflectors: Observed): PoolApps {

@@ -7,6 +7,7 @@ import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import { statusOf } from '#core/workflow/status/status.ts';
 import type { SmallEnd } from '#io/objectless/small-run-store.ts';
+import type { SmallState } from '#io/objectless/small-state.ts';
 import type { ResultWrite } from '#io/results/result-store.ts';
 import { ignoresResult } from '../controllers/canvas/canvas-workflow.ts';
 import { showsResult, ttlMsOf } from '../controllers/workflow/workflow-settings.ts';
@@ -74,7 +75,7 @@ export class SmallEnds {
       this.#untold.delete(run);
       if (run.stage !== 'Live' || run.view.evaluation.stage === 'Ended') continue;
       const id = run.plan.sent?.id ?? '';
-      const text = progressText(id, { status: this.#statusOf(run), total: run.total });
+      const text = progressText(id, { status: this.#statusOf(run, run.open.state), total: run.total });
       writes.push({ id, text, isForWorkers: true, keepsEndsFrom: 0 });
     }
     this.#isTelling = true;
@@ -115,7 +116,8 @@ export class SmallEnds {
     const { open, identity, plan, view } = run;
     const outcome = successOf(run, nowMs());
     if (outcome === undefined) return undefined;
-    const found = this.#statusOf(run);
+    const { state } = open;
+    const found = this.#statusOf(run, state);
     const status = { ...found, home, cost: { settled: !mayShowCost(found) } };
     const metadata = { ...open.workflow.metadata, resourceVersion: String(open.rev + 2) };
     const workflow: ObjectlessRun = { ...open.workflow, metadata, status };
@@ -125,13 +127,12 @@ export class SmallEnds {
       const text = endText(id, { status, stored: outcome.text });
       writes.push({ id, text, isForWorkers: true, expiresSeconds: secondsToKeepOwn(text, plan.resultExpiry) });
     }
-    const end = { run: workflow, state: open.state, expiresAtMs: nowMs() + (ttlMsOf(workflow) ?? 0) };
+    const end = { run: workflow, state, expiresAtMs: nowMs() + (ttlMsOf(workflow) ?? 0) };
     return { workflow, status, identity, view, writes, end, queueOf: (slot) => open.routeOf(slot)?.taskQueue };
   }
 
-  #statusOf({ open, identity, view }: SmallRun): WorkflowStatus {
+  #statusOf({ open, identity, view }: SmallRun, { rev, begunAtMs, workers }: SmallState): WorkflowStatus {
     const { nowMs, showResults } = this.#options;
-    const { rev, begunAtMs, workers } = open.state;
     return statusOf(
       { identity, view, rev, begunAtMs, workers, suspended: false, reports: noReports },
       { generation: 1, nowMs: nowMs(), timeText: secondsTimeOf, showResult: showResults && showsResult(open.workflow) },

@@ -9,7 +9,7 @@ import { readingOf } from '../stored-reading.ts';
 import type { Reading, Sending, Transport } from '../transport.ts';
 import { messageOf } from './client-message.ts';
 import { ClientRedis } from './client-redis.ts';
-import { JoinedCalls } from './joined-calls.ts';
+import { JoinedCalls } from '#io/redis/joined-calls.ts';
 import { RabbitSender } from './rabbit-sender.ts';
 import { RedisSender } from './redis-sender.ts';
 import { ResultNotices } from './result-notices.ts';

@@ -6,7 +6,7 @@ import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { redisScript } from '#io/redis/redis-script.ts';
 import type { ClientMessage } from './client-message.ts';
 import type { ClientRedis } from './client-redis.ts';
-import { JoinedCalls } from './joined-calls.ts';
+import { JoinedCalls } from '#io/redis/joined-calls.ts';
 
 const sendFromClient = redisScript(sendFromClientLua);
 

@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { JoinedCalls } from './joined-calls.ts';
+import { JoinedCalls } from '#io/redis/joined-calls.ts';
 
 /** Hears when results are stored, over one connection for any number of ids. */
 export class ResultNotices {

@@ -1,5 +1,7 @@
 import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
+import { JoinedCalls } from '../../redis/joined-calls.ts';
+import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, DEAD_LETTERS } from '../broker-keys.ts';
 import type { DeadLetter } from '../broker.ts';
 import { MOST_CANVASES, type CanvasBroker, type RevokeListener, type WaitingMessage } from '../canvas-broker.ts';
@@ -24,6 +26,9 @@ export interface RedisCanvasesOptions {
   readonly prefix: string;
   readonly told?: PriorityLists | undefined;
 }
+
+/** KEYS: a list. ARGV: messages near its end. */
+const removeAll = redisScript(`for _, text in ipairs(ARGV) do redis.call('LREM', KEYS[1], -1, text) end`);
 
 /** The place of a message: its list, and its text as it stands there. */
 interface Place {
@@ -64,9 +69,10 @@ export class RedisCanvases implements CanvasBroker {
       return [{ text, oversizedId, remove, bury: (why) => this.#bury(queue, { list, text }, why).then(remove) }];
     }
     const texts = await readOldest(this.#client, list, { most: Math.min(most, MOST_CANVASES) });
+    const removals = new JoinedCalls((some) => answered(removeAll.run(this.#client, [list], some)));
     return texts.map((text) => ({
       text,
-      remove: () => this.#remove({ list, text }),
+      remove: () => removals.add(text).answer.then(() => this.#removeBytes({ list, text })),
       bury: (why) => this.#bury(queue, { list, text }, why),
     }));
   }
@@ -74,11 +80,6 @@ export class RedisCanvases implements CanvasBroker {
   /** Only messages without a priority are heard. */
   onMessage(queue: string, ring: () => void): void {
     this.#alarms.set(this.#keys.list(queue), ring);
-  }
-
-  async #remove({ list, text }: Place): Promise<void> {
-    await answered(this.#client.lrem(list, -1, text));
-    await this.#removeBytes({ list, text });
   }
 
   async #bury(queue: string, { list, text }: Place, why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void> {
