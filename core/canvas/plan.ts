@@ -8,7 +8,7 @@ import { memberMessage, type SentMessage, type SentRun, type TemplateCaller } fr
 /**
  * The version of the rules by which plans are made from canvases. It is stored in the head of every run, and an
  * operator that does not know a run's version leaves the run alone. Raise it when the same canvas would be numbered or
- * connected in another way.
+ * connected in another way. Live small runs of the version before would then wait, and have no status that says so.
  */
 export const planVersion = 2;
 

@@ -16,14 +16,15 @@ import { parseRun } from './objectless-text.ts';
 import type { SmallRecord } from './small-run-store.ts';
 import { parseSmallState, storedRunOf, type SmallState } from './small-state.ts';
 
-export interface LiveSmallRun extends Pick<SmallState, 'queues' | 'workers'> {
+export interface LiveSmallRun extends Pick<SmallState, 'queues' | 'workers' | 'reports'> {
   readonly plan: Plan;
   readonly stored: StoredRun;
   readonly lost?: WorkflowStatus['lost'];
 }
 
 /** A small run stores no status while it is live. It is made when somebody looks, or when the engine takes the run. */
-export function liveSmallStatus({ plan, stored, queues, workers, lost }: LiveSmallRun, nowMs: number): WorkflowStatus {
+export function liveSmallStatus(run: LiveSmallRun, nowMs: number): WorkflowStatus {
+  const { plan, stored, queues, workers, reports, lost } = run;
   const { uid, rev, round, roundsAt, begunAtMs } = stored.head;
   const state = { ...initialState(begunAtMs), slots: stored.slots, kept: stored.kept };
   const found = evaluate(plan, state, { nowTicks: ticksSince(begunAtMs, nowMs), judge: () => 'Holds' });
@@ -33,11 +34,11 @@ export function liveSmallStatus({ plan, stored, queues, workers, lost }: LiveSma
     {
       identity: { uid, run48: run48Of(uid), round, roundsAt },
       view: { plan, state, evaluation, payloadLimits: defaultPayloadLimits },
-      ...{ rev, begunAtMs, workers, lost, suspended: false, reports: new Map<number, never>() },
+      ...{ rev, begunAtMs, workers, lost, suspended: false, reports },
       queueOf: (slot) => queues.get(slot),
     },
     {
-      ...{ generation: 1, nowMs, timeText: secondsTimeOf, showResult: false },
+      ...{ generation: 1, nowMs, timeText: secondsTimeOf, showResult: reports.size > 0 },
       previous: { conditions: [{ ...goingOn, lastTransitionTime: secondsTimeOf(begunAtMs) }] },
     },
   );

@@ -1,5 +1,6 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { planVersion } from '#core/canvas/plan.ts';
+import type { AttemptReport, Reports } from '#core/workflow/decide/observation.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { Slots } from '#core/workflow/state/slots.ts';
 import type { Workers } from '#core/workflow/status/whereabouts.ts';
@@ -16,6 +17,8 @@ export interface SmallState {
   /** The TaskQueues of the tasks that wait or run, by slot. Those who show the run know no routes. */
   readonly queues: ReadonlyMap<number, string>;
   readonly workers: Workers;
+  /** What running tasks have said of their progress, if that may be shown. */
+  readonly reports: Reports;
   /** Redis has lost the run, and with it what was in flight. The engine has to begin a new round. */
   readonly isLost: boolean;
 }
@@ -30,10 +33,12 @@ interface Stored {
   readonly outbox?: readonly string[] | undefined;
   readonly queues?: readonly (readonly [number, string])[] | undefined;
   readonly workers?: readonly (readonly [number, { attempt: number; worker: string }])[] | undefined;
+  readonly reports?: readonly (readonly [number, AttemptReport])[] | undefined;
   readonly lost?: true | undefined;
 }
 
-export function smallStateText({ rev, begunAtMs, slots, kept, outbox, queues, workers, isLost }: SmallState): string {
+export function smallStateText(state: SmallState): string {
+  const { rev, begunAtMs, slots, kept, outbox, queues, workers, reports, isLost } = state;
   return JSON.stringify({
     rev,
     plan: planVersion,
@@ -43,6 +48,7 @@ export function smallStateText({ rev, begunAtMs, slots, kept, outbox, queues, wo
     outbox: outbox.length === 0 ? undefined : outbox,
     queues: queues.size === 0 ? undefined : [...queues],
     workers: workers.size === 0 ? undefined : [...workers],
+    reports: reports.size === 0 ? undefined : [...reports],
     lost: isLost || undefined,
   } satisfies Stored);
 }
@@ -55,9 +61,9 @@ export function isSameSmallState(one: string, other: string): boolean {
 /** Undefined for a damaged text, and for a run that another version has planned. */
 export function parseSmallState(text: string): SmallState | undefined {
   try {
-    const { rev, plan, at, slots, kept, outbox = [], queues, workers, lost } = JSON.parse(text) as Stored;
+    const { rev, plan, at, slots, kept, outbox = [], queues, workers, reports, lost } = JSON.parse(text) as Stored;
     if (plan !== planVersion || !Number.isFinite(rev + at)) return undefined;
-    const maps = { kept: new Map(kept), queues: new Map(queues), workers: new Map(workers) };
+    const maps = { kept: new Map(kept), queues: new Map(queues), workers: new Map(workers), reports: new Map(reports) };
     return { rev, begunAtMs: at, slots: new Uint8Array(Buffer.from(slots, 'hex')), outbox, isLost: !!lost, ...maps };
   } catch {
     return undefined;

@@ -125,13 +125,18 @@ export class RunHistory {
     return 'Done';
   }
 
-  /** Records runs of one connection that have ended together. Rejects if it may help to try again. */
-  async addAll(runs: readonly EndedWorkflow[]): Promise<void> {
+  /**
+   * Records runs of one connection that have ended together. With the UID that their store has for the namespace, this does not
+   * need the API server. Rejects if it may help to try again.
+   */
+  async addAll(runs: readonly EndedWorkflow[], namespaceUid?: string): Promise<void> {
     const [first] = runs;
     if (first === undefined || this.#options.bounds.maxRuns === 0) return;
     const { namespace } = first.workflow.metadata;
     try {
-      await this.#store(await this.#placeOf({ namespace, name: first.status.home?.connection ?? '' }), runs);
+      const ref = { namespace, name: first.status.home?.connection ?? '' };
+      // A store uses the name where the operator may not read the namespace.
+      await this.#store(await this.#placeOf(ref, namespaceUid === namespace ? '' : namespaceUid), runs);
     } catch (error) {
       if (mayHelpToWait(error, 0)) throw error;
       this.#options.log.warn({ err: error, namespace, runs: runs.length }, 'runs end without a record in the history');
@@ -194,11 +199,11 @@ export class RunHistory {
   }
 
   /** Undefined if the operator may not read the namespace. Throws if the connection is not open. */
-  async #placeOf(ref: ConnectionRef): Promise<HistoryPlace | undefined> {
+  async #placeOf(ref: ConnectionRef, knownUid?: string): Promise<HistoryPlace | undefined> {
     const state = this.#options.connections.get(ref);
     if (state.state !== 'Ready') throw new Error(`connection ${connectionKeyOf(ref)} is not open`);
     const { results: client, settings } = state.connection;
-    const namespaceUid = await this.#uidOf(ref.namespace);
+    const namespaceUid = knownUid ?? (await this.#uidOf(ref.namespace));
     return namespaceUid === '' ? undefined : { client, prefix: settings.resultKeyPrefix, namespaceUid };
   }
 

@@ -63,7 +63,12 @@ export class ConnectionRuns {
       this.handOvers.note(change.key.slice(ref.namespace.length + 1));
       listener.onChange(change);
     };
-    this.shelf = new LiveShelf({ ...options, newRevision: () => this.newUid(), onChange });
+    this.shelf = new LiveShelf({
+      ...options,
+      newRevision: () => this.newUid(),
+      onChange,
+      onAbandon: () => this.small.discard(),
+    });
     this.handOvers = new HandOvers(this.shelf, options);
     this.#grants = new WorkflowGrants(ref, options, this);
     const own = { shelf: this.shelf, newRevision: () => this.newUid(), onClosed: () => this.#lookLater(reopenMs) };
@@ -89,6 +94,7 @@ export class ConnectionRuns {
     this.#connection = connection;
     this.shelf.store = undefined;
     this.small.close();
+    this.#forgetUnusedSmall();
     this.wake();
   }
 
@@ -132,6 +138,7 @@ export class ConnectionRuns {
       const message = 'could not look after the runs without an object; trying again';
       if (!this.#isFailing) log.warn({ ...this.ref, error: errorText(error) }, message);
       this.#isFailing = true;
+      this.#forgetUnusedSmall();
     }
     this.#isLooking = false;
     this.#lookLater(this.#wasWoken() && !this.#isFailing ? 0 : lookEveryMs);
@@ -152,6 +159,11 @@ export class ConnectionRuns {
     const queues = queuesOf(this.#options.reflectors, this.ref);
     if (queues.length === 0 && this.#isFailing && this.#isLoaded && this.shelf.runs.size === 0) return false;
     return !this.#isLoaded || this.shelf.revision !== '' || !this.#lacksSmall || this.#takesCanvases();
+  }
+
+  /** Without a TaskQueue the connection is not opened again, so nobody would write its small runs back. */
+  #forgetUnusedSmall(): void {
+    if (queuesOf(this.#options.reflectors, this.ref).length === 0) this.small.abandon();
   }
 
   #takesCanvases(): boolean {
@@ -185,13 +197,19 @@ export class ConnectionRuns {
     const { revision, smallRevision, asked, owed } = await store.look();
     judge?.(smallRevision);
     if (revision !== shelf.revision) await shelf.agree();
+    const isWritten = shelf.revision !== '' || smallRevision !== '';
+    // A full Redis refuses to have its small runs taken over until it has been trimmed.
+    if (isWritten) await this.#tidy(store);
     await this.#openSmall(store, smallRevision);
-    if (shelf.revision === '' && this.#lacksSmall) return;
+    if (!isWritten) return;
+    await answerRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store, small: this.small.runs });
+    await this.#grants.payEnded(owed, store);
+  }
+
+  async #tidy(store: ObjectlessStore): Promise<void> {
     this.#looks += 1;
     if (this.#looks % looksBetweenTrims === 0) await this.#trim(store);
     if (this.#looks % looksBetweenSweeps === 1) await this.#sweepApart(store);
-    await answerRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store, small: this.small.runs });
-    await this.#grants.payEnded(owed, store);
   }
 
   async #openSmall(store: ObjectlessStore, revision: string): Promise<void> {

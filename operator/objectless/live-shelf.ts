@@ -24,6 +24,7 @@ export interface LiveShelfOptions {
   readonly newRevision: () => string;
   readonly isLeading: () => boolean;
   readonly onChange: (change: Change<ObjectlessRun>) => void;
+  readonly onAbandon?: () => void;
 }
 
 /**
@@ -68,6 +69,7 @@ export class LiveShelf {
 
   /** Gives up all runs in memory, whether or not Redis can be told. */
   async abandon(): Promise<void> {
+    this.#options.onAbandon?.();
     const names = [...this.#runs.keys()];
     await Promise.allSettled(names.map((name) => this.change(name, () => ({ is: 'Remove', name }))));
     for (const name of names) this.#install(name, undefined);

@@ -8,29 +8,39 @@ interface Timed {
 
 interface Worked {
   readonly ms: number;
-  /** When a task of the run was last seen running, if that was at the latest look. */
-  readonly runningAtMs?: number;
+  /** When a task of the run was last seen running. */
+  readonly runningAtMs: number;
 }
+
+const fewRuns = 1_000;
 
 /**
  * Adds up for how long runs had a task running, from looks at their slots. Time in a queue and countdowns do not count. A
  * new leader counts from zero.
  */
 export class WorkedTimes {
-  #worked = new Map<string, Worked>();
+  readonly #worked = new Map<string, Worked>();
+  #lookedAtMs = -Infinity;
+  #pruneFrom = fewRuns;
 
   /** Returns those of the runs that have worked for long enough. Others keep their times while `isKnown` says so. */
   look<T extends Timed>(runs: readonly T[], isKnown: (uid: string) => boolean, nowMs: number): T[] {
-    const worked = new Map<string, Worked>();
-    for (const [uid, { ms }] of this.#worked) if (ms > 0 && isKnown(uid)) worked.set(uid, { ms });
+    const before = this.#lookedAtMs;
+    this.#lookedAtMs = nowMs;
     const long = runs.filter(({ run: { metadata, objectless }, slots }) => {
-      const { ms = 0, runningAtMs = nowMs } = this.#worked.get(metadata.uid) ?? {};
-      const next = hasRunning(slots) ? { ms: ms + nowMs - runningAtMs, runningAtMs: nowMs } : { ms };
-      worked.set(metadata.uid, next);
-      return next.ms > 0 && next.ms >= (objectless.workflowAfterMs ?? 0);
+      const { ms: earlierMs = 0, runningAtMs } = this.#worked.get(metadata.uid) ?? {};
+      const isRunning = hasRunning(slots);
+      const ms = isRunning && runningAtMs === before ? earlierMs + nowMs - before : earlierMs;
+      if (isRunning) this.#worked.set(metadata.uid, { ms, runningAtMs: nowMs });
+      return ms > 0 && ms >= (objectless.workflowAfterMs ?? 0);
     });
-    this.#worked = worked;
+    if (this.#worked.size >= this.#pruneFrom) this.#prune(new Set(runs.map(({ run }) => run.metadata.uid)), isKnown);
     return long;
+  }
+
+  #prune(seen: ReadonlySet<string>, isKnown: (uid: string) => boolean): void {
+    for (const uid of this.#worked.keys()) if (!seen.has(uid) && !isKnown(uid)) this.#worked.delete(uid);
+    this.#pruneFrom = Math.max(fewRuns, this.#worked.size * 2);
   }
 }
 

@@ -71,6 +71,8 @@ export class WorkflowGrants {
     const room = this.#handOvers.areRefused ? 0 : owedAtOnce - this.#handOvers.size;
     const pay = async (name: string): Promise<void> => {
       const ended = await store.read(name);
+      // A version that knows no owed runs may have dropped this one.
+      if (ended === undefined) await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
       if (ended === undefined || isLive(ended)) return;
       await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Restore', run: wanted(ended) }));
     };

@@ -18,6 +18,8 @@ export interface GuestRuns {
   find(run48: string): WatchedDriver | undefined;
   /** The runs whose results and messages each sweep looks for. */
   watched(): Iterable<WatchedDriver>;
+  /** Asks that `watched` has the run of this task. */
+  suspect(taskId: string): void;
   /** Tasks whose time has not come, by queue. */
   scheduled(): ReadonlyMap<string, number>;
   /** The window has places for them. */

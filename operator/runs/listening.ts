@@ -123,8 +123,12 @@ export class Listening {
 
   /** Takes in an announced result. If there is no room for it, a sweep finds it later. */
   #hear(id: string, text: string): void {
-    if (this.room.isFull || !this.#sweep.mayFetch(text.length)) this.sweepSoon();
-    else this.#holders.hear(id, text);
+    if (!this.room.isFull && this.#sweep.mayFetch(text.length)) {
+      this.#holders.hear(id, text);
+      return;
+    }
+    this.#options.guests()?.suspect(id);
+    this.sweepSoon();
   }
 
   async #sweepOnce({ everything }: { readonly everything: boolean }): Promise<void> {

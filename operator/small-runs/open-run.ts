@@ -11,7 +11,7 @@ import { initialState } from '#core/workflow/state/initial-state.ts';
 import { isInFlight, slotBytes, slotStateAt, tickMs, ticksSince, writeSlot } from '#core/workflow/state/slots.ts';
 import type { Moment } from '#core/workflow/state/slots.ts';
 import type { SmallState } from '#io/objectless/small-state.ts';
-import { settingsOf } from '../controllers/workflow/workflow-settings.ts';
+import { settingsOf, showsResult } from '../controllers/workflow/workflow-settings.ts';
 import { GivenOfRun } from '../runs/given-ids/given-of-run.ts';
 import type { HoldingRun } from '../runs/given-ids/given-ids.ts';
 import type { Host } from '../runs/guest-runs.ts';
@@ -29,6 +29,7 @@ export interface OpenParts {
 
 export interface OpenPorts extends Pick<Host, 'payloadLimits' | 'givenIds' | 'revoked' | 'telemetry' | 'tracing'> {
   readonly storeClock: Pick<Host['storeClock'], 'nowMs' | 'latestMs'>;
+  readonly showResults: boolean;
   /** The routes of runs with this default queue. */
   readonly routesOf: (defaultQueue: string | undefined) => RoutesOfTurn;
 }
@@ -55,10 +56,12 @@ export class OpenRun {
   readonly #ports: OpenPorts;
   readonly #kept: Map<number, JsonText>;
   #workers: SmallState['workers'];
+  #reports: SmallState['reports'];
 
   constructor(run: HoldingRun, { workflow, plan, state }: OpenParts, ports: OpenPorts) {
     [this.#run, this.#ports, this.workflow, this.plan] = [run, ports, workflow, plan];
     [this.rev, this.isLost, this.#kept, this.#workers] = [state.rev, state.isLost, new Map(state.kept), state.workers];
+    this.#reports = state.reports;
     this.given = new GivenOfRun(run, ports);
     this.reported = new ReportedTasks({ key: run.identity, settings: settingsOf(workflow) }, ports);
     if (state.outbox.length > 0) this.#ownOutbox().take(state.outbox);
@@ -107,6 +110,7 @@ export class OpenRun {
       outbox,
       queues,
       workers: this.#workers,
+      reports: this.#reports,
       isLost: this.isLost,
     };
   }
@@ -123,9 +127,7 @@ export class OpenRun {
     const context = { nowTicks, msSince, run48: this.#run.identity.run48, run: this.workflow.metadata, payloadLimits };
     const decision = decideHere(plan, state, seen, context);
     for (const { at, keep } of decision.records) if (keep !== undefined) this.#kept.set(at, keep);
-    for (const { step, attempt, worker } of seen)
-      if (worker !== undefined && step < plan.steps.length && this.#workers.get(step)?.worker !== worker)
-        this.#workers = new Map(this.#workers).set(step, { attempt, worker });
+    for (const news of seen) if (news.step < plan.steps.length) this.#note(news);
     if (this.ahead.length > 0) this.ahead = this.ahead.filter((at) => isInFlight(slotStateAt(state.slots, at)));
     this.view = { plan, state, evaluation: decision.evaluation, payloadLimits };
     return decision;
@@ -140,6 +142,15 @@ export class OpenRun {
     }
     const evaluation = evaluate(plan, state, { nowTicks: this.moment.nowTicks, judge });
     this.view = { plan, state, evaluation, payloadLimits };
+  }
+
+  /** The maps may be shared with other runs, so they are replaced. */
+  #note(news: Observation): void {
+    const { step, attempt, worker } = news;
+    if (worker !== undefined && this.#workers.get(step)?.worker !== worker)
+      this.#workers = new Map(this.#workers).set(step, { attempt, worker });
+    if (news.seen === 'Reported' && this.#ports.showResults && showsResult(this.workflow))
+      this.#reports = new Map(this.#reports).set(step, { ...news.report, attempt });
   }
 
   #ownOutbox(): Outbox {

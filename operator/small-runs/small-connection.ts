@@ -1,5 +1,4 @@
 import { errorText } from '#core/base/error-text.ts';
-import { limits } from '#core/base/limits.ts';
 import type { Canvas } from '#core/canvas/element.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
@@ -67,7 +66,7 @@ export class SmallConnection {
   }
 
   /** Takes the small runs over from whoever has them. Does nothing while the engine opens. Throws what the store throws. */
-  async open(connection: OpenConnection, store: SmallRunStore, isWanted: () => boolean): Promise<void> {
+  async open(connection: OpenConnection, store: SmallOptions['store'], isWanted: () => boolean): Promise<void> {
     const { engines, isLeading, newRevision, nowMs } = this.#options;
     const found = engines.get(connection);
     if ('waiting' in found || !isLeading()) return;
@@ -97,13 +96,14 @@ export class SmallConnection {
 
   /** Stores a new run as a small one. Undefined if it is for the engine. Rejects as `SmallRuns.admit` does. */
   admit(workflow: ObjectlessRun, canvas: Canvas, apart = ''): Promise<void> | undefined {
-    if (this.#opened === undefined || !this.#options.smallMemory.hasRoom) return undefined;
+    if (this.#opened === undefined || !this.#isWhole) return Promise.reject(new Error('the small runs are being read'));
     const { runs, routes, host } = this.#opened;
     const plan = sentPlanOf(workflow, canvas);
     const begunAtMs = Math.floor(host.storeClock.nowMs());
     const mayBeSmall = routes.reachAll(plan, (workflow.spec as WorkflowSpec).defaultQueue);
-    if (!mayBeSmall || isFull(runs, workflow) || lateEta(plan, begunAtMs) !== undefined) return undefined;
-    const state: SmallState = { ...nothingYet, begunAtMs, kept: none, queues: none, workers: none };
+    if (!mayBeSmall || !runs.hasRoomIn(sentCanvasOf(workflow)?.queue ?? '') || lateEta(plan, begunAtMs) !== undefined)
+      return undefined;
+    const state: SmallState = { ...nothingYet, begunAtMs, kept: none, queues: none, workers: none, reports: none };
     const { name, uid } = workflow.metadata;
     const texts = { head: headText(workflow), spec: specText(workflow), state: smallStateText(state), apart };
     return runs.admit({ name: copyOf(name), uid: copyOf(uid), ...texts }, { workflow, plan, state });
@@ -121,6 +121,14 @@ export class SmallConnection {
   /** Gives up the runs in memory. */
   abandon(): void {
     this.close();
+    this.#remembered.clear();
+  }
+
+  /** Deletes all runs, because their namespace is going. */
+  discard(): void {
+    this.close();
+    for (const name of this.#remembered.keys())
+      this.#options.shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name })).catch(() => undefined);
     this.#remembered.clear();
   }
 
@@ -174,10 +182,6 @@ export class SmallConnection {
     if (reflectors.workflows.get(keyOf(parts.workflow))?.status?.runUid !== uid) runs.takeUp(record, parts, isLost);
     else shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name })).catch(() => undefined);
   }
-}
-
-function isFull({ roll }: SmallRuns, workflow: ObjectlessRun): boolean {
-  return (roll.tallies.get(sentCanvasOf(workflow)?.queue ?? '')?.bytes ?? 0) >= limits.liveSmallBytes;
 }
 
 /** A text that was cut from a message, or put together, keeps all its sources in memory. */

@@ -13,7 +13,7 @@ import { ignoresResult } from '../controllers/canvas/canvas-workflow.ts';
 import { showsResult, ttlMsOf } from '../controllers/workflow/workflow-settings.ts';
 import type { EndedWorkflow, RunHistory } from '../history/run-history.ts';
 import type { Host } from '../runs/guest-runs.ts';
-import { successOf } from '../runs/run/conclude.ts';
+import { isOwnResult, successOf } from '../runs/run/conclude.ts';
 import type { SmallRun } from './small-run.ts';
 
 const concludedAtOnce = 250;
@@ -21,11 +21,14 @@ const concludedAtOnce = 250;
 const progressAfterLooks = 3;
 /** So many runs tell their progress at one look. */
 const progressAtOnce = 100;
+/** In a flood the progress of the runs that changed earliest is not told. That of others is at most ten seconds old. */
+const mostUntold = 2_000;
 
 export interface EndsOptions {
   readonly host: Host;
   readonly home: NonNullable<WorkflowStatus['home']>;
   readonly history: Pick<RunHistory, 'addAll'>;
+  readonly namespaceUid: string | undefined;
   readonly showResults: boolean;
   readonly nowMs: () => number;
   /** Called when the client of a run knows its end. Without `end`, the engine has to conclude the run. */
@@ -68,7 +71,15 @@ export class SmallEnds {
   /** Call it at each look. Never rejects: the next change of a run tells its progress again. */
   async tellProgress(): Promise<void> {
     this.#looks += 1;
-    if (this.#isTelling) return;
+    for (const run of this.#untold.keys()) if (this.#untold.size <= mostUntold || !this.#untold.delete(run)) break;
+    const writes = this.#isTelling ? [] : this.#dueProgress();
+    if (writes.length === 0) return;
+    this.#isTelling = true;
+    await this.#options.host.results.store(writes).catch(() => undefined);
+    this.#isTelling = false;
+  }
+
+  #dueProgress(): readonly ResultWrite[] {
     const writes: ResultWrite[] = [];
     for (const [run, since] of this.#untold) {
       if (this.#looks - since < progressAfterLooks || writes.length === progressAtOnce) break;
@@ -78,9 +89,7 @@ export class SmallEnds {
       const text = progressText(id, { status: this.#statusOf(run, run.open.state), total: run.total });
       writes.push({ id, text, isForWorkers: true, keepsEndsFrom: 0 });
     }
-    this.#isTelling = true;
-    if (writes.length > 0) await this.#options.host.results.store(writes).catch(() => undefined);
-    this.#isTelling = false;
+    return writes;
   }
 
   async #concludeAll(): Promise<void> {
@@ -96,11 +105,14 @@ export class SmallEnds {
   }
 
   async #conclude(runs: readonly SmallRun[]): Promise<readonly (SmallEnd | undefined)[]> {
-    const { host, history } = this.#options;
+    const { host, history, namespaceUid } = this.#options;
     try {
       const all = runs.map((run) => this.#conclusionOf(run));
       const plain = all.filter((each) => each !== undefined);
-      await Promise.all([host.results.store(plain.flatMap(({ writes }) => writes)), history.addAll(plain)]);
+      await Promise.all([
+        host.results.store(plain.flatMap(({ writes }) => writes)),
+        history.addAll(plain, namespaceUid),
+      ]);
       return all.map((each) => each?.end);
     } catch (error) {
       host.log.warn(
@@ -121,7 +133,7 @@ export class SmallEnds {
     const status = { ...found, home, cost: { settled: !mayShowCost(found) } };
     const metadata = { ...open.workflow.metadata, resourceVersion: String(open.rev + 2) };
     const workflow: ObjectlessRun = { ...open.workflow, metadata, status };
-    const writes = [outcome];
+    const writes = isOwnResult(run) ? [] : [outcome];
     if (!ignoresResult(workflow)) {
       const id = plan.sent?.id ?? '';
       const text = endText(id, { status, stored: outcome.text });

@@ -14,13 +14,27 @@ import { withSpec, withWanted } from '../objectless/changed-run.ts';
 import type { LiveShelf } from '../objectless/live-shelf.ts';
 import type { Host } from '../runs/guest-runs.ts';
 import { isSending } from './small-outboxes.ts';
-import { partsOf } from './small-roll.ts';
+import { storedPartsOf } from './small-roll.ts';
 import type { Exit, SmallRun } from './small-run.ts';
 
 const atOnce = 32;
 
 export const cancelExit: Exit = { isUrgent: true, change: (run) => withSpec(run, { cancel: true }) };
 export const wantedExit: Exit = { isUrgent: true, change: (run) => withWanted(run, true) };
+
+/** So many more runs of a connection may go to a full engine if they will soon end there. */
+const roomForBrief = 1_000;
+
+/** A later request is answered when the run has arrived, so the first change stays. */
+export function joinedExit(first: Exit | undefined, later: Exit): Exit {
+  const isUrgent = first?.isUrgent === true || later.isUrgent === true;
+  return { ...later, ...first, isUrgent, isBrief: first?.isBrief === true || later.isBrief === true };
+}
+
+/** Whether the run will probably end because of this news. */
+export function endsSoon(run: SmallRun, { seen, step }: Observation): boolean {
+  return seen === 'Revoked' || seen === 'TooLarge' || (seen === 'Failed' && run.routeOf(step)?.retry === undefined);
+}
 
 export interface ExitsOptions {
   readonly host: Host;
@@ -41,6 +55,7 @@ export interface ExitsOptions {
 export class SmallExits {
   readonly #options: ExitsOptions;
   readonly #urgent = new Set<SmallRun>();
+  readonly #brief = new Set<SmallRun>();
   readonly #waiting = new Set<SmallRun>();
   readonly #going = new Set<SmallRun>();
   /** They are tried again at the next look. */
@@ -52,21 +67,22 @@ export class SmallExits {
 
   /** How many runs wait until the engine has room for them. */
   get waiting(): number {
-    return this.#waiting.size;
+    return this.#brief.size + this.#waiting.size;
   }
 
   /** Whether a run keeps such news in memory for the engine. That finds the rest in the result store, a moment later. */
   takesAlong(news: Observation): boolean {
     if (news.seen === 'Succeeded' && news.result.length > limits.resultBytes) return false;
-    return news.seen === 'Lost' || this.#urgent.size + this.#waiting.size + this.#failed.size < atOnce;
+    return news.seen === 'Lost' || this.#urgent.size + this.waiting + this.#failed.size < atOnce;
   }
 
   /** Call it when a run has got an exit, and again whenever a write or a message of such a run has ended. */
   consider(run: SmallRun): void {
     const isReady = run.stage === 'Live' && !run.isAhead && !isSending(run);
     if (!isReady || this.#going.has(run) || this.#failed.has(run)) return;
-    this.#waiting.delete(run);
-    (run.exit?.isUrgent === true ? this.#urgent : this.#waiting).add(run);
+    const line = this.#lineOf(run.exit ?? {});
+    for (const other of [this.#brief, this.#waiting]) if (other !== line) other.delete(run);
+    line.add(run);
     this.#goOn();
   }
 
@@ -77,11 +93,20 @@ export class SmallExits {
     this.#goOn();
   }
 
+  #lineOf({ isUrgent = false, isBrief = false }: Exit): Set<SmallRun> {
+    if (isUrgent) return this.#urgent;
+    return isBrief ? this.#brief : this.#waiting;
+  }
+
   #goOn(): void {
-    for (const line of [this.#urgent, this.#waiting])
+    const lines = [
+      [this.#urgent, Infinity],
+      [this.#brief, roomForBrief],
+      [this.#waiting, 0],
+    ] as const;
+    for (const [line, reserve] of lines)
       for (const run of line) {
-        if (this.#going.size >= atOnce) return;
-        if (line === this.#waiting && !this.#options.hasRoom(this.#going.size + 1)) return;
+        if (this.#going.size >= atOnce || !this.#options.hasRoom(this.#going.size + 1 - reserve)) return;
         line.delete(run);
         if (run.stage === 'Live') void this.#try(run);
       }
@@ -130,7 +155,7 @@ export class SmallExits {
   /** Made from the record, which has only what the store has acknowledged. */
   #engineForm(run: SmallRun): { readonly stored: StoredRun; readonly workflow: ObjectlessRun } {
     const { host, home } = this.#options;
-    const { workflow, plan, state } = partsOf(run.record);
+    const { workflow, plan, state } = storedPartsOf(run);
     // The record may still name messages that their broker has confirmed since.
     const outbox = state.outbox.filter((text) => run.opened?.outbox.texts.includes(text) ?? true);
     const known = storedRunOf({ ...state, outbox }, { uid: run.uid, digest: digestOf(workflow) });

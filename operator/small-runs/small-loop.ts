@@ -11,6 +11,9 @@ import type { SmallWriter } from './small-writer.ts';
 /** So many runs decide for one write, and so many may send. Redis serves nobody else during a write. */
 const runsAtOnce = 250;
 
+/** The leader before may not have told the progress of a run that is younger than ten seconds. */
+const youngTicks = 1_000;
+
 /** What the loop leaves to others. */
 export interface LoopListener {
   /** The store has judged a run that it did not have. */
@@ -77,9 +80,9 @@ export class SmallLoop {
 
   /** Takes a turn that only finds out where the tasks of a stored run are. If it decides anything, that is written later. */
   takeUp(run: SmallRun): void {
-    const turn = this.#turnOf(run);
+    const turn = this.#turnOf(run, true);
     if (turn === undefined || turn.isUnusual) return;
-    if (this.#changeOf(turn) === undefined) this.#parts.listener.settled(run, true);
+    if (this.#changeOf(turn) === undefined) this.#parts.listener.settled(run, run.nowTicks < youngTicks);
     else this.wake(run);
   }
 
@@ -91,13 +94,10 @@ export class SmallLoop {
     };
   }
 
-  /** Takes a run out of the lines, because it takes no more turns. */
+  /** Frees the places of a run that takes no more turns. The engine counts its tasks anew. */
   retire(run: SmallRun): void {
     this.#alarms.set(run, undefined);
-    this.#parts.roll.place(
-      run,
-      run.places.filter(({ kind }) => kind !== 'Held'),
-    );
+    this.#parts.roll.place(run, []);
     this.pass();
   }
 
@@ -164,8 +164,8 @@ export class SmallLoop {
     return turn;
   }
 
-  #turnOf(run: SmallRun): SmallTurn | undefined {
-    return this.#guarded(run, () => this.#place(new SmallTurn(run)));
+  #turnOf(run: SmallRun, isTakenUp = false): SmallTurn | undefined {
+    return this.#guarded(run, () => this.#place(new SmallTurn(run, isTakenUp)));
   }
 
   #place(turn: SmallTurn): SmallTurn {

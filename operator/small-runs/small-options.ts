@@ -1,3 +1,4 @@
+import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { SmallRunStore } from '#io/objectless/small-run-store.ts';
 import type { EndsOptions } from './small-ends.ts';
 import type { ExitsOptions } from './small-exits.ts';
@@ -7,10 +8,10 @@ import type { SmallRun } from './small-run.ts';
 
 export interface SmallOptions
   extends
-    Omit<EndsOptions, 'concluded'>,
+    Omit<EndsOptions, 'concluded' | 'namespaceUid'>,
     Pick<ExitsOptions, 'shelf' | 'hasRoom'>,
     Pick<RollOptions, 'smallMemory' | 'onFewer'> {
-  readonly store: SmallRunStore;
+  readonly store: SmallRunStore & Pick<ObjectlessStore, 'namespaceUid'>;
   readonly routes: SmallRoutes;
   /** The revision with which this operator has taken the small runs over, and the ledger that it found. */
   readonly revision: string;

@@ -31,6 +31,12 @@ export function partsOf({ head, spec, state: text, apart }: SmallRecord): OpenPa
   return { workflow, state, plan: sentPlanOf(workflow, canvas) };
 }
 
+/** The run as the store has it, without messages that are known to be sent. */
+export function storedPartsOf(run: SmallRun): OpenParts {
+  const parts = partsOf(run.record);
+  return run.isOutboxSent ? { ...parts, state: { ...parts.state, outbox: [] } } : parts;
+}
+
 /** The small runs of one connection in memory: which there are, which are open, and how many each queue has. */
 export class SmallRoll {
   readonly byName = new Map<string, SmallRun>();
@@ -45,7 +51,7 @@ export class SmallRoll {
 
   constructor(options: RollOptions, keeper: Omit<RunKeeper, 'open'>) {
     this.#options = options;
-    this.#keeper = { ...keeper, open: (run) => this.#open(run, partsOf(run.record)) };
+    this.#keeper = { ...keeper, open: (run) => this.#open(run, storedPartsOf(run)) };
   }
 
   find(run48: string): SmallRun | undefined {
@@ -83,7 +89,7 @@ export class SmallRoll {
   settle(run: SmallRun, state: string): void {
     this.#count(run, -1);
     run.bytes += state.length - run.state.length;
-    run.state = state;
+    [run.state, run.isOutboxSent] = [state, false];
     this.#count(run, 1);
   }
 
@@ -140,7 +146,8 @@ export class SmallRoll {
   /** Each sweep needs the plan of a run that has sent a task. The window bounds their number. */
   #closeIfQuiet(run: SmallRun): boolean {
     const isBusy = run.stage !== 'Live' || run.isAhead || run.opened?.outbox.isEmpty !== true;
-    if (isBusy || (this.sending.has(run) && run.exit === undefined)) return false;
+    if (isBusy || this.sending.has(run)) return false;
+    run.isOutboxSent = true;
     this.close(run);
     return true;
   }

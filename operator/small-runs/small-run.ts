@@ -18,6 +18,8 @@ import type { QueueTally } from './small-tallies.ts';
 export interface Exit {
   /** It goes even if the engine has many runs, because somebody waits for that. */
   readonly isUrgent?: boolean;
+  /** It will soon end there, so it may use room that is kept from runs that may stay for long. */
+  readonly isBrief?: boolean;
   readonly change?: (run: ObjectlessRun) => ObjectlessRun;
 }
 
@@ -65,6 +67,8 @@ export class SmallRun implements WatchedDriver, WatchedRun {
   total = 0;
   done = 0;
   isOwed = false;
+  /** The broker has all messages that the outbox in `state` names. Only set while it is closed, or was since. */
+  isOutboxSent = false;
   /** A write with a change of it is under way. */
   isAhead = false;
   #texts: FixedTexts | string;

@@ -9,7 +9,7 @@ import type { OpenParts } from './open-run.ts';
 import { Places } from './places.ts';
 import { RestingPatrol } from './resting-patrol.ts';
 import { SmallEnds } from './small-ends.ts';
-import { cancelExit, SmallExits } from './small-exits.ts';
+import { cancelExit, endsSoon, joinedExit, SmallExits } from './small-exits.ts';
 import { SmallLoop } from './small-loop.ts';
 import type { SmallOptions } from './small-options.ts';
 import { isSending, SmallOutboxes } from './small-outboxes.ts';
@@ -52,11 +52,15 @@ export class SmallRuns implements GuestRuns {
       added: (run: SmallRun, verdict: AddVerdict) => this.#added(run, verdict),
       settled: (run: SmallRun, hasNews: boolean) => this.#settled(run, hasNews),
       ended: (run: SmallRun, end: SmallEnd) => this.#ended(run, end),
-      leave: (run: SmallRun) => this.leave(run),
+      leave: (run: SmallRun) => this.leave(run, { isBrief: run.opened?.view.evaluation.stage === 'Ended' }),
       outdated,
     };
     this.#loop = new SmallLoop({ host, roll, places, writer, listener });
-    this.#ends = new SmallEnds({ ...options, concluded: (run, end) => this.#concluded(run, end) });
+    this.#ends = new SmallEnds({
+      ...options,
+      namespaceUid: options.store.namespaceUid,
+      concluded: (run, end) => this.#concluded(run, end),
+    });
     this.#exits = new SmallExits({ ...options, outdated, passed: (run) => this.#passed(run) });
     this.#outboxes = new SmallOutboxes(host, (run, isSent) => this.#sent(run, isSent));
     this.#patrol = new RestingPatrol(host, roll);
@@ -72,6 +76,11 @@ export class SmallRuns implements GuestRuns {
   has(name: string): boolean {
     const run = this.roll.byName.get(name);
     return run !== undefined && !this.#admissions.has(run);
+  }
+
+  /** Whether the runs that came in this TaskQueue may take more memory. */
+  hasRoomIn(queue: string): boolean {
+    return this.#options.smallMemory.hasRoom && (this.roll.tallies.get(queue)?.bytes ?? 0) < limits.liveSmallBytes;
   }
 
   isLive(uid: string): boolean {
@@ -102,9 +111,7 @@ export class SmallRuns implements GuestRuns {
   /** Hands a run to the engine as soon as that is possible. One whose end is being told has to end here. */
   leave(run: SmallRun, exit: Exit = {}): void {
     if (run.stage !== 'Live' && run.stage !== 'New') return;
-    const { isUrgent = false, change } = run.exit ?? {};
-    // A later request is answered when the run has arrived.
-    run.exit = { ...exit, ...(change && { change }), isUrgent: isUrgent || exit.isUrgent === true };
+    run.exit = joinedExit(run.exit, exit);
     this.#loop.retire(run);
     this.#exits.consider(run);
   }
@@ -131,6 +138,12 @@ export class SmallRuns implements GuestRuns {
 
   scheduled(): ReadonlyMap<string, number> {
     return this.#places.scheduled();
+  }
+
+  /** Has the sweep look at the run of this task, if that rests. */
+  suspect(taskId: string): void {
+    const run = this.find(decodeTaskId(taskId)?.run48 ?? '');
+    if (run !== undefined && this.roll.resting.has(run)) this.#patrol.suspects.add(run);
   }
 
   noteRoom(): void {
@@ -163,11 +176,11 @@ export class SmallRuns implements GuestRuns {
   }
 
   #observe(run: SmallRun, news: Observation): void {
-    const isUsual = isUsualNews(news);
+    const isUsual = isUsualNews(news, this.hasRoomIn(run.tally.queue));
     const hasRoom = (run.inbox?.length ?? 0) < limits.smallRunSteps * 4;
     if (hasRoom && (isUsual || this.#exits.takesAlong(news))) (run.inbox ??= []).push(news);
     if (isUsual) this.#loop.wake(run);
-    else this.leave(run);
+    else this.leave(run, { isBrief: endsSoon(run, news) });
   }
 
   /** Whether a run that is stored is one for the loop. If not, it leaves. */
@@ -213,7 +226,7 @@ export class SmallRuns implements GuestRuns {
   #concluded(run: SmallRun, end: SmallEnd | undefined): void {
     if (run.stage !== 'Concluding') return;
     run.stage = end === undefined ? 'Live' : 'Concluded';
-    if (end === undefined) this.leave(run);
+    if (end === undefined) this.leave(run, { isBrief: true });
     else this.#loop.end(run, end);
   }
 
@@ -244,8 +257,7 @@ export class SmallRuns implements GuestRuns {
     for (const id of ids) {
       const canvas = this.roll.byName.get(workflowNameOf(id));
       if (canvas !== undefined) this.leave(canvas, cancelExit);
-      const holder = this.find(decodeTaskId(this.#options.host.givenIds.encodedIdOf(id) ?? id)?.run48 ?? '');
-      if (holder !== undefined && this.roll.resting.has(holder)) this.#patrol.suspects.add(holder);
+      this.suspect(this.#options.host.givenIds.encodedIdOf(id) ?? id);
     }
   }
 }

@@ -7,6 +7,7 @@ import type { PushedMessage } from '#io/objectless/small-run-store.ts';
 import type { Host } from '../runs/guest-runs.ts';
 import { publicationsOf } from '../runs/run/publication.ts';
 import { dueAttemptsOf, type DueAttempt } from '../runs/window/due-attempts.ts';
+import type { OpenRun } from './open-run.ts';
 import type { Grant, Place, PlaceKind, Places } from './places.ts';
 import type { SmallRun } from './small-run.ts';
 
@@ -32,7 +33,8 @@ export class SmallTurn {
   #due: readonly DueAttempt[];
   #isUnusual: boolean;
 
-  constructor(run: SmallRun) {
+  /** `isTakenUp`: the leader before may have meant to hand the run over for what is in its record. */
+  constructor(run: SmallRun, isTakenUp: boolean) {
     const { open, inbox = [] } = run;
     this.run = run;
     run.inbox = undefined;
@@ -41,9 +43,8 @@ export class SmallTurn {
     const { attempts, blocked } = dueAttemptsOf(open.view, { routes: open.routes, suspended: false });
     this.#due = attempts;
     const { records, runAgain, hasMore } = this.#decision;
-    const isBeyond = records.length > 0 && (open.keptLength > limits.smallRunBytes || lacksGivenEnds(open.view));
-    const hasFailed = records.some(({ slot }) => hasEnded(slot.state) && !usualEnds.has(slot.state));
-    this.#isUnusual = blocked !== undefined || runAgain.size > 0 || hasMore || isBeyond || hasFailed;
+    const isBeyond = (isTakenUp || records.length > 0) && isBeyondLoop(open);
+    this.#isUnusual = blocked !== undefined || runAgain.size > 0 || hasMore || isBeyond;
   }
 
   /** Whether the engine has to go on with the run. What this turn has decided is written first. */
@@ -126,3 +127,9 @@ export class SmallTurn {
 }
 
 const usualEnds: ReadonlySet<SlotState> = new Set(['Succeeded', 'PassedOver']);
+
+function isBeyondLoop({ view, keptLength }: OpenRun): boolean {
+  const states = view.plan.steps.map(({ index }) => slotStateAt(view.state.slots, index));
+  const hasFailed = states.some((state) => hasEnded(state) && !usualEnds.has(state));
+  return hasFailed || keptLength > limits.smallRunBytes || lacksGivenEnds(view);
+}

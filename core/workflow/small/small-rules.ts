@@ -24,10 +24,14 @@ function isPlain(element: Element): boolean {
   return element.kind === 'Chain' || element.maxFailures === undefined;
 }
 
-/** Whether a small run can take this in. Everything else is for the engine. */
-export function isUsualNews(news: Observation): boolean {
-  if (news.seen === 'Succeeded') return news.result.length + (news.added?.length ?? 0) <= limits.smallRunBytes;
-  return news.seen === 'Started' || news.seen === 'Retrying';
+/** A result of this length is kept even when small runs have used up their memory. */
+const shortResult = 256;
+
+/** Whether a small run can take this in. Everything else is for the engine. `hasRoom`: there is memory for results. */
+export function isUsualNews(news: Observation, hasRoom: boolean): boolean {
+  if (news.seen === 'Succeeded')
+    return news.result.length + (news.added?.length ?? 0) <= (hasRoom ? limits.smallRunBytes : shortResult);
+  return news.seen === 'Started' || news.seen === 'Retrying' || news.seen === 'Reported';
 }
 
 /** Whether an id that the client gave needs an end that no worker has stored. Only the engine stores such ends. */

@@ -86,7 +86,8 @@ for at = firstEnd, firstMessage - 1, 9 do
     'planVersion', request.planVersion, 'digest', '', 'cancelled', '', 'begunAtMs', begunAt)
   redis.call('EXPIRE', run .. ':h', afterlife)
   redis.call('SET', run .. ':s', bytesOf(slots), 'EX', afterlife)
-  redis.call('SET', prefix .. 'arp:e:' .. run48, uid, 'EX', afterlife)
+  -- Its 48 bits stay taken for as long as Celery keeps results. A week of small runs would fill Redis.
+  redis.call('SET', prefix .. 'arp:e:' .. run48, uid, 'EX', '86400')
   ended[count + 1] = name
   endedNow[count * 2 + 1], endedNow[count * 2 + 2] = now, name
   expiries[count * 2 + 1], expiries[count * 2 + 2] = expiresAt, name
