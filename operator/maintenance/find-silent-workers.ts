@@ -1,3 +1,4 @@
+import { decodeTaskId } from '#core/base/task-id.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { isNodeLost } from '../observed/lost-node.ts';
 import type { Pod } from '../observed/observed-objects.ts';
@@ -87,7 +88,7 @@ async function examine(
   pod: Pod,
   watch: Watch,
   { connection: { broker } }: JobScope,
-  { timers, log }: JobDeps,
+  { timers, log, objectless }: JobDeps,
 ): Promise<boolean> {
   const [{ uid = '', deletionTimestamp }, who, { sinceMs, sinceClockMs }] = [pod.metadata, placeOf(pod), watch];
   watch.lostSinceMs = isNodeLost(pod) ? (watch.lostSinceMs ?? timers.nowMs()) : undefined;
@@ -99,9 +100,16 @@ async function examine(
   }
   // Older launchers stop reporting while they finish their tasks. The kubelet ends a stopping pod in any case.
   const taskIds = atMs === undefined && deletionTimestamp !== undefined ? [] : await broker.heldIds(uid);
+  handOverSmall(taskIds, who.namespace, objectless);
   const [before, clockAtMs] = [watch.shown, atMs === undefined ? undefined : sinceClockMs + atMs - sinceMs];
   watch.shown = { pod: who.pod, node: who.node, sinceMs: sinceClockMs, givenUpAtMs: clockAtMs, taskIds };
   return !isAlike(before, watch.shown);
+}
+
+/** A small run has no status that could name the worker. */
+function handOverSmall(taskIds: readonly string[], namespace: string, objectless: JobDeps['objectless']): void {
+  for (const { run48 } of taskIds.flatMap((id) => decodeTaskId(id) ?? []))
+    objectless.smallRun(run48, namespace)?.leave();
 }
 
 /** When both will have been silent for long enough. Undefined while the node responds. */

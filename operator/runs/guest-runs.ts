@@ -5,6 +5,7 @@ import type { RunPorts } from './ports/run-ports.ts';
 import type { Shards } from './ports/shards.ts';
 import type { StoreClock } from './ports/store-clock.ts';
 import type { WatchedDriver } from './run/driven-run.ts';
+import type { SentTimes } from './run/reported-tasks.ts';
 import type { Window } from './window/window.ts';
 
 /** Stands for all guests in the window. They are a team of their own there, and no label of a team has a space. */
@@ -26,10 +27,16 @@ export interface GuestRuns {
   noteRoom(): void;
   /** `hasMissed`: announcements were lost before this sweep, or the server may be another one. */
   noteSweep(hasMissed: boolean): void;
-  /** Called when the engine begins any run. If it was a guest, returns what was heard of it and not decided on. */
-  passOn(uid: string): readonly Observation[];
+  /** Called when the engine begins any run. If it was a guest, returns what the store does not have of it. */
+  passOn(uid: string): PassedOn | undefined;
   /** The engine closes. */
   close(): void;
+}
+
+export interface PassedOn {
+  /** What was heard and not decided on. */
+  readonly heard: readonly Observation[];
+  readonly sentTimes: SentTimes | undefined;
 }
 
 /** What an engine shares with its guests. */

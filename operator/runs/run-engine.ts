@@ -1,11 +1,10 @@
 import type { Plan } from '#core/canvas/plan.ts';
-import type { Observation } from '#core/workflow/decide/observation.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { foundRun } from './recovery/found-run.ts';
 import { ClientRevokes } from './given-ids/client-revokes.ts';
 import { GivenIds } from './given-ids/given-ids.ts';
 import { translatingPorts } from './given-ids/translating-ports.ts';
-import { guestsInWindow, type GuestRuns, type Host } from './guest-runs.ts';
+import { guestsInWindow, type GuestRuns, type Host, type PassedOn } from './guest-runs.ts';
 import { StoreClock } from './ports/store-clock.ts';
 import { Listening } from './listening.ts';
 import { LiveRun } from './run/live-run.ts';
@@ -164,7 +163,7 @@ export class RunEngine {
     const { run: key, stored, isNew, losses } = begun;
     if (this.#isClosed) throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run began`);
     if (!isNew) this.#listening.sweepSoon('Own');
-    const heard = this.#heardAsGuest(order.uid, stored.head.round);
+    const { heard, sentTimes } = this.#knownAsGuest(order.uid, stored.head.round);
     const { plan, router, settings, notesRounds } = order;
     const shared = { window: this.#window, room: this.#listening.room, narrowTurns: this.#narrowTurns };
     const ports = {
@@ -176,6 +175,7 @@ export class RunEngine {
     };
     this.#window.assign(key.uid, settings.team ?? '');
     const run = new LiveRun({ key, plan, router: this.#listening.listeningFor(router), stored, settings }, ports);
+    run.reported.remember(sentTimes);
     const stopped = stoppedBecause(stored.head, order);
     const onChange = (): void => {
       if (this.#byUid.get(order.uid) === driver) this.#scheduledTasks.noteChange(driver);
@@ -192,9 +192,9 @@ export class RunEngine {
   }
 
   /** Guests are always in their first round. */
-  #heardAsGuest(uid: string, round: number): readonly Observation[] {
-    const heard = this.#guests?.passOn(uid) ?? [];
-    return round === 0 ? heard : [];
+  #knownAsGuest(uid: string, round: number): PassedOn {
+    const passed = this.#guests?.passOn(uid);
+    return round === 0 && passed !== undefined ? passed : { heard: [], sentTimes: undefined };
   }
 
   drivers(): Iterable<RunDriver> {

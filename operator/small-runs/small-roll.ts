@@ -127,6 +127,7 @@ export class SmallRoll {
   /** Forgets all that the store has not acknowledged of a run. */
   close(run: SmallRun): void {
     this.#unweigh(run);
+    if (run.opened !== undefined) run.sentTimes = run.opened.reported.sentTimes;
     run.opened = undefined;
     this.#count(run, -1);
     run.pack();
@@ -155,6 +156,7 @@ export class SmallRoll {
   #open(run: SmallRun, parts: OpenParts): OpenRun {
     const open = new OpenRun(run, parts, this.#options);
     [run.opened, open.usedAtMs] = [open, this.#options.nowMs()];
+    open.reported.remember(run.sentTimes);
     if (run.stage === 'Gone') return open;
     const weight = 3_000 + 3 * run.bytes;
     this.#opened.set(run, weight);

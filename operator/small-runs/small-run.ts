@@ -9,6 +9,7 @@ import { parseSmallState } from '#io/objectless/small-state.ts';
 import type { GivenOfRun } from '../runs/given-ids/given-of-run.ts';
 import type { Route } from '../runs/ports/route.ts';
 import type { WatchedDriver, WatchedRun } from '../runs/run/driven-run.ts';
+import type { SentTimes } from '../runs/run/reported-tasks.ts';
 import type { OpenRun } from './open-run.ts';
 import type { Place } from './places.ts';
 import { packTexts, unpackTexts, type FixedTexts } from './packed-texts.ts';
@@ -28,6 +29,7 @@ export interface RunKeeper {
   open(run: SmallRun): OpenRun;
   observe(run: SmallRun, observation: Observation): void;
   wake(run: SmallRun): void;
+  leave(run: SmallRun): void;
 }
 
 /**
@@ -55,6 +57,8 @@ export class SmallRun implements WatchedDriver, WatchedRun {
   opened: OpenRun | undefined = undefined;
   /** What was heard and not decided on. */
   inbox: Observation[] | undefined = undefined;
+  /** What metrics and traces need of it while it is closed. */
+  sentTimes: SentTimes | undefined = undefined;
   /** Set once it is to go to the engine. It takes no turn after that. */
   exit: Exit | undefined = undefined;
   /** Where its tasks wait or run, with one entry for each task. */
@@ -146,5 +150,10 @@ export class SmallRun implements WatchedDriver, WatchedRun {
 
   schedule(): void {
     this.#keeper.wake(this);
+  }
+
+  /** Hands it to the engine. */
+  leave(): void {
+    this.#keeper.leave(this);
   }
 }

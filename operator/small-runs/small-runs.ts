@@ -4,7 +4,7 @@ import type { Observation } from '#core/workflow/decide/observation.ts';
 import { isUsualNews } from '#core/workflow/small/small-rules.ts';
 import type { AddVerdict, SmallEnd, SmallRecord } from '#io/objectless/small-run-store.ts';
 import { workflowNameOf } from '../controllers/canvas/canvas-workflow.ts';
-import type { GuestRuns } from '../runs/guest-runs.ts';
+import type { GuestRuns, PassedOn } from '../runs/guest-runs.ts';
 import type { OpenParts } from './open-run.ts';
 import { Places } from './places.ts';
 import { RestingPatrol } from './resting-patrol.ts';
@@ -44,7 +44,11 @@ export class SmallRuns implements GuestRuns {
     const places = (this.#places = new Places(host.window, options.ledger));
     const roll = (this.roll = new SmallRoll(
       { ...host, ...options, places, routesOf: routes.routesOf },
-      { observe: (run, news) => this.#observe(run, news), wake: (run) => this.#loop.wake(run) },
+      {
+        observe: (run, news) => this.#observe(run, news),
+        wake: (run) => this.#loop.wake(run),
+        leave: (run) => this.leave(run),
+      },
     ));
     const onFailure = (error: unknown): void => this.#admissions.forEach(({ reject }) => reject(error));
     const writer = (this.#writer = new SmallWriter({ ...host, ...options, onFailure }));
@@ -154,11 +158,11 @@ export class SmallRuns implements GuestRuns {
     void this.#patrol.walk(hasMissed ? 'All' : 'Some');
   }
 
-  passOn(uid: string): readonly Observation[] {
+  passOn(uid: string): PassedOn | undefined {
     const run = this.find(run48Of(uid));
-    if (run?.uid !== uid) return [];
+    if (run?.uid !== uid) return undefined;
     this.#forget(run);
-    return run.inbox ?? [];
+    return { heard: run.inbox ?? [], sentTimes: run.opened ? run.opened.reported.sentTimes : run.sentTimes };
   }
 
   /** Stops at once. What the store had acknowledged goes to `onClosed`, because Redis may have lost it. */

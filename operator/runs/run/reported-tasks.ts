@@ -29,6 +29,9 @@ interface WrittenTurn {
   readonly published: readonly DueAttempt[];
 }
 
+/** When tasks were sent whose slots no longer say it, in ticks. */
+export type SentTimes = readonly (readonly [slot: number, atTicks: number])[];
+
 interface EndedAttempt extends Recorded {
   /** The slot while the attempt was in flight. */
   readonly former: Slot;
@@ -59,6 +62,15 @@ export class ReportedTasks {
     this.#namespace = settings.run.namespace;
     this.#telemetry = telemetry ?? noTelemetry;
     this.#isHeard = telemetry !== undefined || this.trace !== undefined;
+  }
+
+  /** For whoever goes on with the run. Undefined if there are none. */
+  get sentTimes(): SentTimes | undefined {
+    return this.#sentAtTicks.size === 0 ? undefined : [...this.#sentAtTicks];
+  }
+
+  remember(times: SentTimes = []): void {
+    for (const [at, ticks] of times) this.#sentAtTicks.set(at, ticks);
   }
 
   /** `routeOf` finds the route of an attempt that ended. */

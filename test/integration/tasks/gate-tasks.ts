@@ -42,3 +42,21 @@ export function again(...args: unknown[]): string {
   const name = note(args);
   return isOpen(name) ? name : current().retry({ countdown: 20 });
 }
+
+/** Asks its worker for another run in an hour. */
+export function later(...args: unknown[]): string {
+  note(args);
+  return current().retry({ countdown: 3_600 });
+}
+
+/** Asks its worker for another run in five seconds, and waits as a gate does in that one. */
+export async function twice(...args: unknown[]): Promise<string> {
+  if (current().request.retries > 0) return gate(...args);
+  note(args);
+  return current().retry({ countdown: 5 });
+}
+
+/** Waits as a gate does, and then fails. */
+export async function doomed(...args: unknown[]): Promise<never> {
+  throw new RangeError(`${await gate(...args)} was opened`);
+}
