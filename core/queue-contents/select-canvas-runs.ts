@@ -12,10 +12,17 @@ export const canvasRunParts = ['ended=false', 'ended=true,state!=Succeeded', 'st
 export interface CanvasRunSelection {
   /** The lists in which wanted runs may be. */
   readonly shelves: readonly RunShelf[];
+  /** Whether no small run can be wanted. There may be a hundred thousand. */
+  readonly skipsSmall: boolean;
+  /** The name of the only run that can be wanted, if there is one. */
+  readonly name: string | undefined;
   readonly isWanted: (run: CanvasRun) => boolean;
 }
 
 const known = ['state', 'ended', 'queue', 'text', 'metadata.name', 'metadata.namespace'];
+
+/** In every other state, the engine has the run or it has ended. */
+const smallStates = ['Running', 'Finalizing'];
 
 /** Reads the selectors of a list. Fails with a sentence. */
 export function canvasRunSelectionOf(
@@ -37,6 +44,10 @@ export function canvasRunSelectionOf(
   };
   return ok({
     shelves: runShelves.filter((shelf) => mayHave[shelf]),
+    skipsSmall: !smallStates.some((state) => isSelected({ ended: 'false', state }, [...ends, ...states])),
+    name: fields.find(
+      ({ key, operator, values }) => key === 'metadata.name' && operator === 'In' && values.length === 1,
+    )?.values[0],
     isWanted: (run) => isSelected(run.metadata.labels, labels) && fields.every((each) => holds(run, each)),
   });
 }

@@ -34,6 +34,8 @@ export interface ShelfPage {
   /** The last run of the page before. */
   readonly after?: ShelfMark | undefined;
   readonly most: number;
+  /** Leaves the small runs out, each of which has to be planned to be listed. Default false. */
+  readonly skipsSmall?: boolean;
 }
 
 /** The runs without an object that came through one connection of one namespace. Methods throw `BrokerUnavailable`. */

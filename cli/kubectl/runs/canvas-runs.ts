@@ -73,7 +73,11 @@ export async function warnOfUnread(call: Call, error: unknown, namespace: string
   warned.add(call);
   const scope = { resource: resources.taskQueues, ...(namespace === undefined ? {} : { namespace }) };
   const listed = await listObjects<TaskQueue & KubeObject>(call.cluster.client, scope).catch(() => undefined);
-  if (listed?.objects.some(({ spec }) => spec.canvases?.workflowAfter !== undefined) !== true) return;
-  const why = error.code === 'NotFound' ? 'the data API is not installed' : failureText(error);
+  // Without `workflowAfter` only a crowd of canvases lacks Workflows, which is no reason to ask everybody for the data API.
+  const isMissing = error.code === 'NotFound';
+  const mayHaveSome = ({ spec }: TaskQueue): boolean =>
+    (isMissing ? spec.canvases?.workflowAfter : spec.canvases) !== undefined;
+  if (listed?.objects.some(mayHaveSome) !== true) return;
+  const why = isMissing ? 'the data API is not installed' : failureText(error);
   call.terminal.err(`warning: runs without a Workflow are not shown: ${why ?? ''}\n`);
 }

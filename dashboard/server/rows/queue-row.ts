@@ -13,7 +13,7 @@ export function queueRow(queue: TaskQueue): QueueRow {
     isReady: isTrue(status.conditions, 'Ready'),
     isPaused: spec.paused === true,
     seen: seenOf(queue),
-    ...(spec.canvases?.workflowAfter === undefined ? {} : { hasCanvasRuns: true }),
+    ...(spec.canvases === undefined ? {} : { hasCanvasRuns: true }),
     ...defined({
       waiting,
       held,

@@ -31,9 +31,12 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     this.#around = around;
   }
 
-  list(shelf: Shelf, { after, most }: ShelfPage): Promise<readonly ShelvedRun[]> {
+  list(shelf: Shelf, { after, most, skipsSmall = false }: ShelfPage): Promise<readonly ShelvedRun[]> {
     const older = this.#on(shelf).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
-    const page = older.toReversed().slice(0, most);
+    const page = older
+      .filter(({ state }) => !skipsSmall || state === undefined)
+      .toReversed()
+      .slice(0, most);
     return Promise.resolve(
       page.flatMap((entry) =>
         [this.#runIn(entry) ?? []].flat().map((run) => ({ atMs: entry.atMs, run: abridged(run) })),

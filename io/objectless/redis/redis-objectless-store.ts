@@ -48,6 +48,7 @@ const keyNames = [
   ],
   ...['small', 'states', 'small-revision', 'small-ledger', 'owed'],
 ] as const;
+type KeyName = (typeof keyNames)[number];
 
 const scripts = {
   write: redisScript(lua.writeObjectlessLua),
@@ -72,19 +73,24 @@ export interface ObjectlessPlace {
   readonly addressOf?: SmallPlace['addressOf'];
 }
 
+export function objectlessKey({ prefix, namespaceUid, connection }: ObjectlessPlace, name: KeyName): string {
+  return `${prefix}arp:objectless:${namespaceUid}:${connection}:${name.toLowerCase()}`;
+}
+
 /** Keeps runs without an object in the Redis of results. */
 export class RedisObjectlessStore implements ObjectlessStore {
   readonly namespaceUid: string;
   readonly #client: Redis;
-  readonly #start: string;
+  readonly #key: (name: KeyName) => string;
   readonly #keys: readonly string[];
   readonly #runKeys: RunKeys;
   readonly #place: SmallPlace;
 
-  constructor({ client, prefix, namespaceUid, connection, addressOf }: ObjectlessPlace) {
+  constructor(place: ObjectlessPlace) {
+    const { client, prefix, namespaceUid, addressOf } = place;
     this.namespaceUid = namespaceUid;
     this.#client = client;
-    this.#start = `${prefix}arp:objectless:${namespaceUid}:${connection}:`;
+    this.#key = (name) => objectlessKey(place, name);
     this.#keys = keyNames.map((name) => this.#key(name));
     this.#runKeys = new RunKeys(prefix);
     const db = client.options.db ?? 0;
@@ -95,14 +101,14 @@ export class RedisObjectlessStore implements ObjectlessStore {
   async list(shelf: Shelf, asked: ShelfPage): Promise<readonly ShelvedRun[]> {
     const [usual, small] = await Promise.all([
       this.#names(shelf, asked),
-      shelf === 'Live' ? this.#names('small', asked) : [],
+      shelf === 'Live' && asked.skipsSmall !== true ? this.#names('small', asked) : [],
     ]);
     const page = [...usual, ...small].sort((one, other) => oldestFirst(other, one)).slice(0, asked.most);
     if (page.length === 0) return [];
     const runs = await this.#listed(page.map(({ name }) => name));
     const listed = page.flatMap(({ atMs }, at) => (runs[at] === undefined ? [] : [{ atMs, run: runs[at] }]));
     // An empty page would look like the end.
-    return listed.length > 0 ? listed : this.list(shelf, { after: page.at(-1), most: asked.most });
+    return listed.length > 0 ? listed : this.list(shelf, { ...asked, after: page.at(-1) });
   }
 
   async counts(): Promise<Readonly<Record<Shelf, number>>> {
@@ -230,10 +236,6 @@ export class RedisObjectlessStore implements ObjectlessStore {
 
   #run(script: RedisScript, args: readonly ScriptArgument[]): Promise<unknown> {
     return answered(script.run(this.#client, this.#keys, args));
-  }
-
-  #key(name: (typeof keyNames)[number]): string {
-    return this.#start + name.toLowerCase();
   }
 }
 

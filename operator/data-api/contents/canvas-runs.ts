@@ -1,6 +1,11 @@
 import { errorText } from '#core/base/error-text.ts';
 import { uidIn, wishIn } from '#core/queue-contents/canvas-run-change.ts';
-import { canvasRunSelectionOf, runShelves, type RunShelf } from '#core/queue-contents/select-canvas-runs.ts';
+import {
+  canvasRunSelectionOf,
+  runShelves,
+  type CanvasRunSelection,
+  type RunShelf,
+} from '#core/queue-contents/select-canvas-runs.ts';
 import {
   abridgeCanvasRun,
   canvasRunColumns,
@@ -8,10 +13,12 @@ import {
   type CanvasRun,
 } from '#core/queue-contents/show-canvas-run.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
+import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { canvasRunSchema } from '#core/resources/queue-contents/canvas-run.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
+import { withHoldOfQueues } from '#core/why/small-hold.ts';
 import { objectlessWithCosts } from '#io/cost/with-costs.ts';
 import type { ShelfPage } from '#io/objectless/objectless-store.ts';
+import { abridged } from '#io/objectless/objectless-text.ts';
 import { sentCanvasOf, workflowNameOf } from '../../controllers/canvas/canvas-workflow.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { ObjectlessDoor, ObjectlessPlace } from './objectless-door.ts';
@@ -29,6 +36,7 @@ interface Part {
   readonly key: string;
   readonly shelf: RunShelf;
   readonly place: ObjectlessPlace;
+  readonly skipsSmall: boolean;
 }
 
 /** Where a page ended. */
@@ -52,7 +60,8 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
   async list({ namespace, labels, fields, limit = MOST, after }: Selection): Promise<Page<CanvasRun>> {
     const asked = canvasRunSelectionOf(labels, fields);
     if (!asked.ok) throw new ApiFailure('BadRequest', asked.error);
-    const { shelves, isWanted } = asked.value;
+    const { name, isWanted } = asked.value;
+    if (name !== undefined) return this.#named(namespace, name, isWanted);
     const from = after === undefined ? undefined : markIn(after);
     // By UID, since a run may end and move to another list meanwhile.
     const items = new Map<string, CanvasRun>();
@@ -60,7 +69,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     const endsAtMs = performance.now() + PAGE_MS;
     let last: Mark | undefined;
     for await (const { run, mark } of runsIn(
-      partsOf(await this.#door.places(namespace, warnings), shelves),
+      partsOf(await this.#door.places(namespace, warnings), asked.value),
       from,
       warnings,
     )) {
@@ -90,21 +99,40 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     return isThere ? shown : undefined;
   }
 
+  async #named(
+    namespace: string | undefined,
+    name: string,
+    isWanted: CanvasRunSelection['isWanted'],
+  ): Promise<Page<CanvasRun>> {
+    const [items, warnings]: [CanvasRun[], string[]] = [[], []];
+    for (const place of await this.#door.places(namespace, warnings)) {
+      try {
+        const found = await place.store.read(name);
+        const runs = await objectlessWithCosts(place.costs, found === undefined ? [] : [abridged(found)]);
+        items.push(...runs.flatMap((run) => shownIn(place, run) ?? []));
+      } catch (error) {
+        warnings.push(whyUnread(place, error));
+      }
+    }
+    return { items: items.filter(isWanted).map(abridgeCanvasRun), warnings };
+  }
+
   /** The id under which the client sent the canvas counts as its name. */
   async #find({ namespace, name }: ObjectRef) {
     const named = name.startsWith('canvas-') ? await this.#door.find({ namespace, name }) : undefined;
     const found = named ?? (await this.#door.find({ namespace, name: workflowNameOf(name) }));
     if (found === undefined) return undefined;
     const [run = found.run] = await objectlessWithCosts(found.costs, [found.run]);
-    return { store: found.store, shown: shownIn(namespace, run) };
+    return { store: found.store, shown: shownIn(found, run) };
   }
 }
 
-function partsOf(places: readonly ObjectlessPlace[], shelves: readonly RunShelf[]): readonly Part[] {
+function partsOf(places: readonly ObjectlessPlace[], { shelves, skipsSmall }: CanvasRunSelection): readonly Part[] {
   const parts = shelves.flatMap((shelf) =>
     places.map((place) => ({
       shelf,
       place,
+      skipsSmall,
       key: `${runShelves.indexOf(shelf)}/${place.namespace}/${place.connection}`,
     })),
   );
@@ -121,17 +149,21 @@ async function* runsIn(
     try {
       yield* runsOf(part, part.key === from?.key ? from : undefined);
     } catch (error) {
-      warnings.push(`runs in connection ${part.place.connection} cannot be read: ${errorText(error)}`);
+      warnings.push(whyUnread(part.place, error));
     }
   }
 }
 
+function whyUnread({ connection }: ObjectlessPlace, error: unknown): string {
+  return `runs in connection ${connection} cannot be read: ${errorText(error)}`;
+}
+
 async function* runsOf(
-  { key, shelf, place }: Part,
+  { key, shelf, place, skipsSmall }: Part,
   from: Mark | undefined,
 ): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: Mark }> {
   for (let after = from; ;) {
-    const page = await place.store.list(shelf, { after, most: AT_ONCE });
+    const page = await place.store.list(shelf, { after, most: AT_ONCE, skipsSmall });
     if (page.length === 0) return;
     const costed = await objectlessWithCosts(
       place.costs,
@@ -139,17 +171,19 @@ async function* runsOf(
     );
     for (const [at, { atMs, run }] of page.entries()) {
       after = { key, atMs, name: run.metadata.name };
-      const shown = shownIn(place.namespace, costed[at] ?? run);
+      const shown = shownIn(place, costed[at] ?? run);
       if (shown !== undefined) yield { run: shown, mark: after };
     }
   }
 }
 
 /** Undefined for what no operator has written. A list of all namespaces must not fail because of the Redis of one. */
-function shownIn(namespace: string, run: Workflow): CanvasRun | undefined {
+function shownIn({ namespace, queues }: ObjectlessPlace, run: ObjectlessRun): CanvasRun | undefined {
   const sent = sentCanvasOf(run);
   const isSound = Array.isArray(run.status?.conditions ?? []);
-  return sent && isSound ? showCanvasRun(run, { ...sent, namespace }) : undefined;
+  if (sent === undefined || !isSound) return undefined;
+  const held = run.objectless.isSmall && run.status && { status: withHoldOfQueues(run.status, queues) };
+  return showCanvasRun({ ...run, ...held }, { ...sent, namespace });
 }
 
 function textOf({ key, atMs, name }: Mark): string {

@@ -1,4 +1,3 @@
-import { limits } from '#core/base/limits.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { ObjectlessDoor } from './objectless-door.ts';
@@ -6,6 +5,13 @@ import type { ObjectlessDoor } from './objectless-door.ts';
 export interface ListedWorkflow {
   readonly name: string;
   readonly hasEnded: boolean;
+}
+
+export interface Listed {
+  /** In the order of the alphabet. */
+  readonly workflows: readonly ListedWorkflow[];
+  /** How many live runs without a Workflow are left out. */
+  readonly others: number;
 }
 
 interface Table {
@@ -16,20 +22,22 @@ interface Table {
 /** How long the Workflows of a namespace are remembered. */
 const FRESH_MS = 2_000;
 
+/** So many of the newest live runs are listed for each connection, and as many small ones. Each has to be opened. */
+const MOST_LIVE = 10_000;
+
 /** The names of Workflows, and which of them have ended: the columns that kubectl prints, without the objects. */
 export class ListedWorkflows {
   readonly #client: KubeClient;
-  readonly #known = new Map<string, { readonly atMs: number; readonly listed: Promise<readonly ListedWorkflow[]> }>();
+  readonly #known = new Map<string, { readonly atMs: number; readonly listed: Promise<Listed> }>();
 
-  readonly #objectless: Pick<ObjectlessDoor, 'newest'>;
+  readonly #objectless: Pick<ObjectlessDoor, 'askNames'>;
 
-  constructor(client: KubeClient, objectless: Pick<ObjectlessDoor, 'newest'>) {
+  constructor(client: KubeClient, objectless: Pick<ObjectlessDoor, 'askNames'>) {
     this.#objectless = objectless;
     this.#client = client;
   }
 
-  /** In the order of the alphabet. */
-  in(namespace: string): Promise<readonly ListedWorkflow[]> {
+  in(namespace: string): Promise<Listed> {
     const nowMs = performance.now();
     for (const [key, { atMs }] of this.#known) if (nowMs - atMs > FRESH_MS) this.#known.delete(key);
     const known = this.#known.get(namespace) ?? { atMs: nowMs, listed: this.#read(namespace) };
@@ -40,15 +48,16 @@ export class ListedWorkflows {
   }
 
   /** Of the runs without a Workflow only live ones count: thousands end each minute. */
-  async #read(namespace: string): Promise<readonly ListedWorkflow[]> {
-    const live = await this.#objectless.newest(namespace, ['Live'], limits.runningCanvases);
+  async #read(namespace: string): Promise<Listed> {
+    const live = await this.#objectless.askNames(namespace, (names) => names.live(MOST_LIVE));
     const listed = [
-      ...live.map(({ metadata: { name } }) => ({ name, hasEnded: false })),
+      ...live.flatMap(({ names }) => names).map((name) => ({ name, hasEnded: false })),
       ...(await readTable(this.#client, namespace)),
     ];
-    return [...new Map(listed.map((each) => [each.name, each])).values()].sort((one, other) =>
+    const workflows = [...new Map(listed.map((each) => [each.name, each])).values()].sort((one, other) =>
       one.name < other.name ? -1 : 1,
     );
+    return { workflows, others: live.reduce((sum, { others }) => sum + others, 0) };
   }
 }
 

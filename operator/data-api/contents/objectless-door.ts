@@ -2,8 +2,10 @@ import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { KeptCosts } from '#io/cost/kept-costs.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import type { ObjectlessReader, Shelf } from '#io/objectless/objectless-store.ts';
+import type { ObjectlessReader } from '#io/objectless/objectless-store.ts';
 import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
+import { RunNames } from '#io/objectless/redis/run-names.ts';
+import type { SmallRunStore } from '#io/objectless/small-run-store.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { QueueDoor } from './queue-door.ts';
@@ -13,13 +15,17 @@ import type { ObjectRef } from './served-resource.ts';
 export interface ObjectlessPlace {
   readonly namespace: string;
   readonly connection: string;
-  readonly store: ObjectlessReader;
+  readonly store: ObjectlessReader & Pick<SmallRunStore, 'readSmall'>;
+  readonly names: RunNames;
   readonly costs: KeptCosts;
+  /** All TaskQueues of the namespace, as they were a moment ago. */
+  readonly queues: readonly TaskQueue[];
 }
 
 interface Home {
   readonly queue: TaskQueue;
   readonly namespaceUid: string;
+  readonly queues: readonly TaskQueue[];
 }
 
 /** How long the queues of a namespace are remembered: a list of tasks opens hundreds of runs. */
@@ -38,16 +44,13 @@ export class ObjectlessDoor {
 
   /** Of a namespace, or of all. Adds to `warnings` which connections do not work. */
   async places(namespace: string | undefined, warnings: string[]): Promise<readonly ObjectlessPlace[]> {
-    const homes = new Map((await this.#homesIn(namespace)).map(({ queue, namespaceUid }) => [queue, namespaceUid]));
+    const homes = new Map((await this.#homesIn(namespace)).map((home) => [home.queue, home]));
     const places: ObjectlessPlace[] = [];
     await this.#door.visit([...homes.keys()], warnings, ({ connection: { ref, results, settings } }, queue) => {
-      const where = {
-        client: results,
-        prefix: settings.resultKeyPrefix,
-        namespaceUid: homes.get(queue) ?? ref.namespace,
-      };
-      const store = new RedisObjectlessStore({ ...where, connection: ref.name });
-      places.push({ namespace: ref.namespace, connection: ref.name, store, costs: new KeptCosts(where) });
+      const { namespaceUid = ref.namespace, queues = [] } = homes.get(queue) ?? {};
+      const where = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
+      const [store, names, costs] = [new RedisObjectlessStore(where), new RunNames(where), new KeptCosts(where)];
+      places.push({ namespace: ref.namespace, connection: ref.name, store, names, costs, queues });
       return Promise.resolve(false);
     });
     return places;
@@ -66,12 +69,10 @@ export class ObjectlessDoor {
     return undefined;
   }
 
-  /** The newest runs of these shelves, without their canvases. Leaves out what cannot be read. */
-  async newest(namespace: string, shelves: readonly Shelf[], most: number): Promise<readonly ObjectlessRun[]> {
-    const places = await this.places(namespace, []);
-    const lists = places.flatMap(({ store }) => shelves.map((shelf) => store.list(shelf, { most })));
-    const read = await Promise.allSettled(lists);
-    return read.flatMap((each) => (each.status === 'fulfilled' ? each.value.map(({ run }) => run) : []));
+  /** Asks each store of a namespace for names. Leaves out what cannot be read. */
+  async askNames<T>(namespace: string, ask: (names: RunNames) => Promise<T>): Promise<readonly T[]> {
+    const read = await Promise.allSettled((await this.places(namespace, [])).map(({ names }) => ask(names)));
+    return read.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
   }
 
   #homesIn(namespace: string | undefined): Promise<readonly Home[]> {
@@ -83,12 +84,18 @@ export class ObjectlessDoor {
   }
 
   async #readHomes(namespace: string | undefined): Promise<readonly Home[]> {
-    const queues = (await this.#door.list(namespace)).filter(({ spec }) => spec.canvases !== undefined);
+    const all = await this.#door.list(namespace);
+    const byNamespace = Map.groupBy(all, ({ metadata }) => metadata.namespace);
+    const queues = all.filter(({ spec }) => spec.canvases !== undefined);
     const byConnection = new Map(queues.map((each) => [`${each.metadata.namespace}/${each.spec.connection}`, each]));
     return Promise.all(
       [...byConnection.values()].map(async (queue) => {
         const uid = await readNamespaceUid(this.#client, queue.metadata.namespace);
-        return { queue, namespaceUid: uid === '' ? queue.metadata.namespace : uid };
+        return {
+          queue,
+          namespaceUid: uid === '' ? queue.metadata.namespace : uid,
+          queues: byNamespace.get(queue.metadata.namespace) ?? [],
+        };
       }),
     );
   }

@@ -3,6 +3,7 @@ import { fail, ok, type Result } from '#core/base/result.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import { planVersion, type Plan } from '#core/canvas/plan.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
+import { isObjectless } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
@@ -13,6 +14,7 @@ import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
+import { parseSmallState, storedRunOf } from '#io/objectless/small-state.ts';
 import { readRevision, readSlots, type ReadSlots, type RunPlace } from '#io/runs/redis/read-slots.ts';
 import { isKeptApart, outlined, plannedWorkflow } from '../../controllers/workflow/workflow-plan.ts';
 import type { HistoryDoor } from './history-places.ts';
@@ -120,13 +122,27 @@ export class RunDoor {
     if (!opened.ok || opened.value.place === undefined) return opened;
     const { place } = opened.value;
     if (known !== undefined && known.rev === (await readRevision(place))) return ok({ run: known, place });
-    const read = await readSlots(place);
+    const read = (await this.#small(workflow)) ?? (await readSlots(place));
     if (read === undefined) return fail(whyGone(workflow));
     if (read.head.planVersion !== planVersion)
       return fail(`Workflow ${name}: another version of Arpeggio runs it, and this one cannot read its tasks`);
     const run = snapshotOf(workflow, plan.value, read);
     this.#snapshots.add(run);
     return ok({ run, place });
+  }
+
+  /**
+   * The slots of a live small run stand in its record. Undefined if it has none any more: a run that ends or goes to the
+   * engine has its keys in the run store by then.
+   */
+  async #small(workflow: Workflow): Promise<ReadSlots | undefined> {
+    if (!isObjectless(workflow) || workflow.objectless.isSmall !== true) return undefined;
+    const { name, namespace, uid } = workflow.metadata;
+    const places = await this.#objectless.places(namespace, []);
+    const { store } = places.find(({ connection }) => connection === workflow.objectless.connection) ?? {};
+    const [record] = (await store?.readSmall([name])) ?? [];
+    const state = record?.uid === uid ? parseSmallState(record.state) : undefined;
+    return state && { ...storedRunOf(state, { uid, digest: '' }), run48: run48Of(uid) };
   }
 
   /** The canvas of a run, if it is too large for a Workflow. */

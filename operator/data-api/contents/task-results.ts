@@ -49,8 +49,7 @@ export class TaskResults implements ServedResource<TaskResult> {
         return [];
       });
       if (ids.length === MOST) warnings.push(`connection ${place.connection} has more results; name the id of a task`);
-      for (const kept of await readKept(place, ids, LIST_BYTES))
-        items.push(await this.#show(kept, place, LIST_CHARACTERS));
+      items.push(...(await this.#show(await readKept(place, ids, LIST_BYTES), place, LIST_CHARACTERS)));
     }
     const isWanted = ({ metadata, state, workflow = '' }: TaskResult): boolean =>
       isSelected(metadata.labels, labels) && isSelected({ 'metadata.name': metadata.name, state, workflow }, fields);
@@ -61,7 +60,7 @@ export class TaskResults implements ServedResource<TaskResult> {
     const warnings: string[] = [];
     for (const place of await this.#places(namespace, warnings)) {
       const [kept] = await readKept(place, [name], BYTES);
-      if (kept !== undefined) return this.#show(kept, place, CHARACTERS);
+      if (kept !== undefined) return (await this.#show([kept], place, CHARACTERS))[0];
     }
     const [unreachable] = warnings;
     if (unreachable !== undefined) throw new ApiFailure('ServiceUnavailable', unreachable);
@@ -80,10 +79,19 @@ export class TaskResults implements ServedResource<TaskResult> {
     return [...places.values()];
   }
 
-  async #show(kept: KeptResult, { namespace }: NamespacePlace, mostCharacters: number): Promise<TaskResult> {
-    const run48 = decodeTaskId(kept.id)?.run48;
-    const workflow = run48 && (await this.#options.workflows.nameOfRun(namespace, run48));
-    return showTaskResult(kept, { namespace, workflow, mostCharacters });
+  async #show(
+    all: readonly KeptResult[],
+    { namespace }: NamespacePlace,
+    mostCharacters: number,
+  ): Promise<TaskResult[]> {
+    const run48s = all.map(({ id }) => decodeTaskId(id)?.run48);
+    const names = await this.#options.workflows.namesOfRuns(
+      namespace,
+      run48s.filter((each) => each !== undefined),
+    );
+    return all.map((kept, at) =>
+      showTaskResult(kept, { namespace, workflow: names.get(run48s[at] ?? ''), mostCharacters }),
+    );
   }
 }
 

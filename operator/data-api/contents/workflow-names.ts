@@ -2,19 +2,18 @@ import { run48Of } from '#core/base/task-id.ts';
 import { objectlessOriginOf } from '#core/resources/objectless-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { shelves } from '#io/objectless/objectless-store.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';
 import type { ObjectlessDoor } from './objectless-door.ts';
 
 /** How long the names of a namespace's Workflows are used. */
 const FRESH_MS = 5_000;
 
-/** So many of the newest live runs without a Workflow are named, and as many failures and successes. */
-const MOST_OBJECTLESS = 1_000;
-
 interface Known {
   readonly atMs: number;
-  readonly names: Promise<ReadonlyMap<string, string>>;
+  /** By the beginning of the UID that ids of tasks have. */
+  readonly ofObjects: Promise<ReadonlyMap<string, string>>;
+  /** The runs that were looked for in Redis. Undefined for one that is not there. */
+  readonly inRedis: Map<string, string | undefined>;
 }
 
 interface OfWorkflow {
@@ -27,47 +26,62 @@ export class WorkflowNames {
   readonly #client: KubeClient;
   readonly #known = new Map<string, Known>();
 
-  readonly #objectless: Pick<ObjectlessDoor, 'newest'>;
+  readonly #objectless: Pick<ObjectlessDoor, 'askNames'>;
 
-  constructor(client: KubeClient, objectless: Pick<ObjectlessDoor, 'newest'>) {
+  constructor(client: KubeClient, objectless: Pick<ObjectlessDoor, 'askNames'>) {
     this.#objectless = objectless;
     this.#client = client;
   }
 
   /** Replaces UIDs by names. The UID of a Workflow that is gone stays. */
   async nameIn<Item extends OfWorkflow>(items: readonly Item[]): Promise<readonly Item[]> {
-    const named: Item[] = [];
-    for (const item of items) {
-      const { workflow, metadata } = item;
-      const name = workflow && (await this.#namesIn(metadata.namespace)).get(workflow);
-      named.push(name === undefined || name === '' ? item : { ...item, workflow: name });
+    const names = new Map<string, ReadonlyMap<string, string>>();
+    for (const [namespace, own] of Map.groupBy(items, ({ metadata }) => metadata.namespace)) {
+      const run48s = own.flatMap(({ workflow = '' }) => (workflow === '' ? [] : [run48Of(workflow)]));
+      names.set(namespace, await this.namesOfRuns(namespace, run48s));
     }
-    return named;
+    return items.map((item) => {
+      const name = item.workflow && names.get(item.metadata.namespace)?.get(run48Of(item.workflow));
+      return name === undefined || name === '' ? item : { ...item, workflow: name };
+    });
   }
 
   /** The name of the Workflow whose run has these 48 bits, as ids of tasks say them. */
   async nameOfRun(namespace: string, run48: string): Promise<string | undefined> {
-    return (await this.#namesIn(namespace)).get(run48);
+    return (await this.namesOfRuns(namespace, [run48])).get(run48);
   }
 
-  #namesIn(namespace: string): Known['names'] {
+  /** The same for many runs, which costs no more than for one. */
+  async namesOfRuns(namespace: string, run48s: readonly string[]): Promise<ReadonlyMap<string, string>> {
+    if (run48s.length === 0) return new Map();
+    const { ofObjects, inRedis } = this.#knownIn(namespace);
+    const objects = await ofObjects;
+    const missing = new Set(run48s.filter((each) => !objects.has(each) && !inRedis.has(each)));
+    const found = missing.size === 0 ? [] : await this.#objectless.askNames(namespace, (names) => names.of(missing));
+    for (const each of missing) inRedis.set(each, found.find((names) => names.has(each))?.get(each));
+    return new Map(
+      run48s.flatMap((each) => {
+        const name = objects.get(each) ?? inRedis.get(each);
+        return name === undefined ? [] : [[each, name]];
+      }),
+    );
+  }
+
+  #knownIn(namespace: string): Known {
     const nowMs = performance.now();
     for (const [key, { atMs }] of this.#known) if (nowMs - atMs > FRESH_MS) this.#known.delete(key);
-    const known = this.#known.get(namespace) ?? { atMs: nowMs, names: this.#read(namespace) };
+    const known = this.#known.get(namespace) ?? { atMs: nowMs, ofObjects: this.#read(namespace), inRedis: new Map() };
     this.#known.set(namespace, known);
-    return known.names;
+    return known;
   }
 
-  /** Names by UID, and by the beginning of the UID that ids of tasks have. */
-  async #read(namespace: string): Promise<ReadonlyMap<string, string>> {
+  async #read(namespace: string): Known['ofObjects'] {
     const names = new Map<string, string>();
-    const add = (run: Pick<Workflow, 'metadata'>): void => {
-      const { name, uid } = run.metadata;
+    for await (const workflow of workflowsIn(this.#client, namespace)) {
+      const { name, uid } = workflow.metadata;
       // A Workflow that took over a run has another UID than its messages.
-      for (const each of [objectlessOriginOf(run)?.uid ?? uid, uid]) names.set(each, name).set(run48Of(each), name);
-    };
-    for (const run of await this.#objectless.newest(namespace, shelves, MOST_OBJECTLESS)) add(run);
-    for await (const workflow of workflowsIn(this.#client, namespace)) add(workflow);
+      for (const each of [objectlessOriginOf(workflow)?.uid ?? uid, uid]) names.set(run48Of(each), name);
+    }
     return names;
   }
 }

@@ -55,7 +55,11 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
     const most = Math.min(selection.limit ?? MOST, MOST);
     const endsAtMs = performance.now() + PAGE_MS;
     const details = new TaskDetails(this.#options);
-    for await (const { ref, run } of this.#openAll(await this.#workflowsOf(selection, asked), asked, warnings)) {
+    for await (const { ref, run } of this.#openAll(
+      await this.#workflowsOf(selection, asked, warnings),
+      asked,
+      warnings,
+    )) {
       const after = isSame(ref, asked.after) ? asked.after : undefined;
       const { tasks, last } = findTasks(run.run, { ...asked, limit: most - items.length, after });
       if (tasks.length > 0) items.push(...(await details.showAll(run, tasks)));
@@ -103,7 +107,11 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
   }
 
   /** The Workflows to go through, from the one in which the last page ended. */
-  async #workflowsOf({ namespace }: Selection, asked: TaskSelection): Promise<readonly ObjectRef[]> {
+  async #workflowsOf(
+    { namespace }: Selection,
+    asked: TaskSelection,
+    warnings: string[],
+  ): Promise<readonly ObjectRef[]> {
     const { door } = this.#options;
     const queues = namespace === undefined ? await door.list(undefined) : [];
     const homes = namespace === undefined ? new Set(queues.map(({ metadata }) => metadata.namespace)) : [namespace];
@@ -112,16 +120,24 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
       const { after } = asked;
       if ((after !== undefined && home < after.namespace) || !(await door.mayShow(home))) continue;
       const first = home === after?.namespace ? after.name : '';
-      const names = (await this.#namesIn(home, asked)).filter((name) => name >= first);
+      const names = (await this.#namesIn(home, asked, warnings)).filter((name) => name >= first);
       refs.push(...names.map((name) => ({ namespace: home, name })));
     }
     return refs;
   }
 
-  async #namesIn(namespace: string, { workflows, isLive }: TaskSelection): Promise<readonly string[]> {
+  async #namesIn(
+    namespace: string,
+    { workflows, isLive }: TaskSelection,
+    warnings: string[],
+  ): Promise<readonly string[]> {
     if (workflows !== undefined) return [...workflows].sort();
     const listed = await this.#options.workflows.in(namespace);
-    return listed.filter(({ hasEnded }) => !isLive || !hasEnded).map(({ name }) => name);
+    if (listed.others > 0)
+      warnings.push(
+        `${listed.others} older live runs in namespace ${namespace} are left out; name one with -l workflow=NAME`,
+      );
+    return listed.workflows.filter(({ hasEnded }) => !isLive || !hasEnded).map(({ name }) => name);
   }
 }
 

@@ -41,3 +41,16 @@ test.each([
   const selection = canvasRunSelectionOf([], fields.ok ? fields.value : []);
   expect(selection.ok ? selection.value.shelves : selection.error).toEqual(shelves);
 });
+
+test.each([
+  ['', false],
+  ['ended=false', false],
+  ['state=Finalizing', false],
+  ['state!=Succeeded,text=resize', false],
+  ['ended=true,state!=Succeeded', true],
+  ['state=Succeeded', true],
+  ['state=NoQueue', true],
+])('the selector "%s" spares the reading of all small runs: %s', (text, skipsSmall) => {
+  const fields = parseSelector(text);
+  expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { skipsSmall } });
+});

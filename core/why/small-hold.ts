@@ -1,0 +1,30 @@
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { causeIn } from './cause.ts';
+import { causeFields, causeText, type QueueCause } from './shown-cause.ts';
+import { queueNamed } from './why-routing.ts';
+import { conditionOf, type Cause, type QueueSeen } from './why.ts';
+
+/**
+ * Adds what the operator writes into the status of a run whose tasks no worker takes. A small run stores no status, so its
+ * reader takes that from the TaskQueues of the namespace.
+ */
+export function withHoldOfQueues(status: WorkflowStatus, queues: readonly QueueSeen[]): WorkflowStatus {
+  const rows = [...(status.steps ?? []), ...(status.handlers ?? [])];
+  const causes = rows.flatMap(({ state, queue: name }): QueueCause[] => {
+    const queue = state === 'Queued' || state === 'Held' ? queueNamed(name, { queues }) : undefined;
+    const cause = queue && holdIn(queue, queues);
+    return queue === undefined || cause === undefined ? [] : [{ ...cause, queue: queue.metadata.name }];
+  });
+  const [first] = causes;
+  if (first === undefined) return status;
+  const conditions = (status.conditions ?? []).map((each) => ({ ...each, message: each.message + causeText(first) }));
+  return { ...status, ...causeFields(causes), conditions };
+}
+
+function holdIn(queue: QueueSeen, queues: readonly QueueSeen[]): Cause | undefined {
+  const cause = causeIn(queue, { queues });
+  if (cause.cause === 'QueuePaused' || cause.cause === 'NoWorkerPool') return cause;
+  const { reason, message = '' } = conditionOf(queue, 'Ready') ?? {};
+  const [sentence, pool] = (reason === 'WorkerPoolStuck' && /WorkerPool (\S+) cannot run .*/s.exec(message)) || [];
+  return sentence === undefined || pool === undefined ? undefined : { cause: 'PoolBroken', sentence, pool };
+}

@@ -1,0 +1,45 @@
+import { run48Of } from '#core/base/task-id.ts';
+import { answered } from '../../brokers/redis/answered.ts';
+import { objectlessKey, type ObjectlessPlace } from './redis-objectless-store.ts';
+
+const scannedAtOnce = 2_000;
+
+/** The names of a connection's runs without an object, read without their records. Methods throw `BrokerUnavailable`. */
+export class RunNames {
+  readonly #place: ObjectlessPlace;
+
+  constructor(place: ObjectlessPlace) {
+    this.#place = place;
+  }
+
+  /** The newest live runs, and how many are left out. */
+  async live(most: number): Promise<{ readonly names: readonly string[]; readonly others: number }> {
+    const { client } = this.#place;
+    const newest = async (order: 'Live' | 'small', count: number) => {
+      const key = objectlessKey(this.#place, order);
+      const [names, all] = await answered(Promise.all([client.zrevrange(key, 0, count - 1), client.zcard(key)]));
+      return { names, others: Math.max(0, all - count) };
+    };
+    // In this order, because a small run may become a usual one meanwhile.
+    const [small, usual] = [await newest('small', most), await newest('Live', most)];
+    return { names: [...usual.names, ...small.names], others: usual.others + small.others };
+  }
+
+  /**
+   * The runs, live or ended, whose UIDs begin with these 48 bits. An index would cost each run a write for the sake of a rare
+   * look, so this goes through all UIDs until it has them.
+   */
+  async of(run48s: ReadonlySet<string>): Promise<ReadonlyMap<string, string>> {
+    const [{ client }, key] = [this.#place, objectlessKey(this.#place, 'uids')];
+    const found = new Map<string, string>();
+    for (let cursor = '0'; found.size < run48s.size;) {
+      const [next, texts] = await answered(client.hscan(key, cursor, 'COUNT', scannedAtOnce));
+      for (let at = 0; at < texts.length; at += 2) {
+        const run48 = run48Of(texts[at + 1] ?? '');
+        if (run48s.has(run48)) found.set(run48, texts[at] ?? '');
+      }
+      if ((cursor = next) === '0') break;
+    }
+    return found;
+  }
+}
