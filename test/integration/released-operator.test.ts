@@ -3,13 +3,16 @@ import { parseShares } from '#core/shares/shares-text.ts';
 import { ownedBy } from '#core/shares/shares.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
 import { sharesAnnotation } from '#io/kube/shared-lease.ts';
+import { RunKeys } from '#io/runs/run-keys.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { leasePath } from '../released/format-3-lab.ts';
 import { unpackProgram, type UnpackedProgram } from '../released/program-archive.ts';
 import { releasesSince } from '../released/releases.ts';
 import { startBoundProcess, type BoundProcess } from '../support/bound-process.ts';
+import { call, chain as chainOf, siteIn, type Site } from '../support/canvas-site.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { outsideEnvironment, startTestOperator } from '../support/operator.ts';
+import { redisClient } from '../support/run-stores.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 import { openWorkflowLab, type WorkflowLab } from '../support/workflow-lab.ts';
 
@@ -25,6 +28,8 @@ describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
   let worker: WorkerProcess;
   let released: BoundProcess;
   let today: RunningOperator | undefined;
+  let site: Site;
+  let sentId: string;
 
   beforeAll(async () => {
     program = unpackProgram(commit, 'operator');
@@ -35,14 +40,22 @@ describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
     await other.create('WorkerPool', 'default', { queues: ['default'], image: 'none', replicas: 0 });
     spaces = [lab.space, other];
     worker = await lab.startWorker({ url, env: { ARPEGGIO_RESULTS_URL: url } });
+    await lab.space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
+    site = await siteIn(lab, 'a', redisClient(lab.redis.url));
+    startReleased();
+  });
+
+  function startReleased(): void {
     const env = {
       ...outsideEnvironment(lab.chart),
       KUBECONFIG: lab.chart.kubeconfigPath,
       ARPEGGIO_POD_NAME: 'released',
     };
     released = startBoundProcess([process.execPath, program.main], { cwd: program.folder, env });
-  });
+  }
+
   afterAll(async () => {
+    site.client.disconnect();
     await Promise.all([released.stop(0), today?.stop(), worker.stop('SIGKILL')]);
     await lab.stop();
     program.remove();
@@ -65,7 +78,8 @@ describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
       const chain = [1, 2, 3].map((step) => ({ task: 'gate', args: [`${space.name}${step}`] }));
       await space.create('Workflow', 'chain', { chain });
     }
-    await untilStep(1);
+    sentId = await site.send(chainOf(call('gate', 'sent'), call('gate', 'sent')));
+    await Promise.all([untilStep(1), lab.untilCalled('sent')]);
     expect(await shareSizes()).toEqual({ released: 2 });
     today = await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'today' } });
     await expect.poll(shareSizes, patiently).toEqual({ released: 1, today: 1 });
@@ -84,5 +98,35 @@ describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
     for (const space of spaces)
       await expect.poll(() => space.workflowStatus('chain'), patiently).toMatchObject({ state: 'Succeeded' });
     expect(gates.map((gate) => lab.calls(gate).length)).toEqual(gates.map(() => 1));
+  });
+
+  test('leaves a run without an object to the engine of this one', async () => {
+    expect(await site.kindOf(sentId)).toBe('usual');
+    lab.open('sent');
+    await site.untilEnd(sentId, 'SUCCESS');
+    expect(lab.calls('sent')).toHaveLength(2);
+  });
+
+  test('leaves small runs alone after a rollback, and they go on after the next upgrade', async () => {
+    const ends = await site.send(chainOf(call('gate', 'meanwhile'), call('gate', 'afterwards')));
+    const queued = await site.send(call('gate', 'sent', { queue: 'nobody' }));
+    await lab.untilCalled('meanwhile');
+    await expect.poll(() => site.client.llen('nobody')).toBe(1);
+    await today?.stop();
+    // Its sweep shows that the released one has searched for forgotten runs.
+    const registry = new RunKeys('').registry(0);
+    await site.client.hset(registry, '000000000001', '00000000-0001-4000-8000-000000000000');
+    startReleased();
+    await expect.poll(() => site.client.hexists(registry, '000000000001'), patiently).toBe(0);
+    for (const gate of ['meanwhile', 'afterwards']) lab.open(gate);
+    await site.untilEnd(await site.send(call('gate', 'sent')), 'SUCCESS');
+    await released.stop(90_000);
+    expect(released.output()).not.toContain('"level":"error"');
+    expect([await site.client.llen('nobody'), lab.calls('afterwards')]).toEqual([1, []]);
+
+    today = await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'today' } });
+    await site.client.rpoplpush('nobody', 'default');
+    for (const id of [ends, queued]) await expect.poll(() => site.hasEndedSmall(id)).toBe(true);
+    expect([lab.calls('meanwhile').length, lab.calls('afterwards').length]).toEqual([1, 1]);
   });
 });
