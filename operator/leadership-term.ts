@@ -18,6 +18,7 @@ import { RememberedQueues } from './maintenance/remembered-queues.ts';
 import { runJobs } from './maintenance/run-jobs.ts';
 import { ObjectlessRuns } from './objectless/objectless-runs.ts';
 import { AskedPools } from './observed/asked-pools.ts';
+import { CanvasHolds } from './observed/canvas-holds.ts';
 import { DeletedNamespaces } from './observed/deleted-namespaces.ts';
 import { aheadGroup } from './observed/object-groups.ts';
 import { queuesOf } from './observed/routed-queue.ts';
@@ -121,6 +122,7 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
     ...openCosts({ ...shared, objectless, depths }, term),
     stuckPools: new StuckPools(),
     askedPools: new AskedPools(),
+    canvasHolds: new CanvasHolds(),
     stalled: new StalledQueues(() => timers.nowMs()),
     silent: new ConnectionBoard(),
     deletedNamespaces: new DeletedNamespaces(),

@@ -28,7 +28,7 @@ const canvasesSchema = z.strictObject({
     .max(limits.runningCanvases)
     .exactOptional()
     .describe(
-      `How many of these Workflows may run at the same time. Further messages wait in the queue. Workflows that only wait for a countdown or an eta do not count. The default is ${canvasDefaults.maxRunning}, or ${canvasDefaults.maxRunningObjectless} with workflowAfter.`,
+      `How many of these canvases may run at the same time. Further messages wait in the queue. A run lends its place to one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do not count. Without this field canvases begin at once, and at most ${canvasDefaults.maxRunning} live ones have a Workflow, or ${canvasDefaults.maxRunningObjectless} with workflowAfter. The others get theirs later.`,
     ),
   maxFinished: z
     .int()
@@ -46,7 +46,7 @@ const canvasesSchema = z.strictObject({
   workflowAfter: span()
     .exactOptional()
     .describe(
-      'With this field a run lives in Redis alone. It gets its Workflow when its tasks have run for this long, such as 10s, when it fails, or when it is asked for. Time in a queue does not count. Without this field, each canvas gets its Workflow at once.',
+      'With this field a run lives in Redis alone. It gets its Workflow when its tasks have run for this long, such as 10s, when it fails, or when it is asked for. Time in a queue does not count. Without this field, each canvas gets a Workflow.',
     ),
 });
 
@@ -184,7 +184,7 @@ export const taskQueueStatusSchema = z
     conditions: conditionsSchema
       .exactOptional()
       .describe(
-        'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them.',
+        'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them. TakesCanvases, only with canvases: no bound holds a canvas back.',
       ),
     queueName: z.string().max(253).exactOptional().describe('The name that the queue has in the broker.'),
     connection: z.string().max(253).exactOptional().describe('The connection that the queue uses.'),

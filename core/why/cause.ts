@@ -1,4 +1,5 @@
 import { inFlightLimit, placesOfEarlyTasks, rateLimit } from './queue-limits.ts';
+import { canvasBound } from './canvas-bound.ts';
 import { appendCommand, pluginCommand } from './commands.ts';
 import { placeOf, poolsByQueue, queuesByPlace } from './look-up.ts';
 import { poolStop } from './pool-stop.ts';
@@ -13,7 +14,7 @@ import { conditionOf, type Cause, type PoolSeen, type QueueSeen, type Surroundin
 export function causeIn(queue: QueueSeen, around: Surroundings): Cause {
   const closed = connectionTrouble(queue) ?? pause(queue, around);
   if (closed !== undefined) return closed;
-  if (queue.spec.canvases !== undefined) return unknown('the operator takes canvases up to canvases.maxRunning');
+  if (queue.spec.canvases !== undefined) return canvasBound(queue) ?? unknown('no bound holds its canvases back');
   const serving = poolsServing(queue, around);
   if (serving === undefined || serving.length === 0) return withoutPools(queue, around);
   const able = serving.filter((pool) => poolStop(pool, around) === undefined);

@@ -2,7 +2,9 @@ import { causeIn } from './cause.ts';
 import { describeCommand } from './commands.ts';
 import { connectionTrouble, leftBehind, valueStoreTrouble } from './queue-trouble.ts';
 import { behind, conditionOf, counted, holdsUp, tasksWait, waitingIn } from './why.ts';
-import type { QueueSeen, Surroundings, Why } from './why.ts';
+import type { CauseName, QueueSeen, Surroundings, Why } from './why.ts';
+
+const troubleByThemselves: ReadonlySet<CauseName> = new Set(['QueuePaused', 'PoolBroken', 'CanvasQueueFull']);
 
 /** Why the tasks of a TaskQueue wait, or that none does. */
 export function whyQueue(queue: QueueSeen, around: Surroundings = {}): Why {
@@ -25,7 +27,7 @@ export function queueTrouble(queue: QueueSeen, around: Surroundings = {}): Why |
   const cause = causeIn(queue, around);
   const waiting = waitingIn(queue) ?? 0;
   if (holdsUp(cause) && waiting > 0) return behind(tasksWait(waiting), cause);
-  if (cause.cause === 'QueuePaused' || cause.cause === 'PoolBroken') return cause;
+  if (troubleByThemselves.has(cause.cause)) return cause;
   return valueStoreTrouble(queue) ?? shownTrouble(queue);
 }
 

@@ -1,6 +1,8 @@
 import type { WorkflowReason } from '#core/resources/reasons.ts';
+import { canvasQueueAnnotation } from '#core/resources/canvas-queue-annotation.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
+import { canvasBound } from './canvas-bound.ts';
 import { describeCommand, pluginCommand, pluralOfRun } from './commands.ts';
 import { connectionTrouble, leftBehind } from './queue-trouble.ts';
 import { whereaboutsOf } from './waiting-steps.ts';
@@ -20,7 +22,16 @@ export function whyWorkflow(workflow: Workflow, around: Surroundings = {}): Why 
   if (asksForRound(workflow)) return { sentence: roundAsked, command: describeRun(workflow) };
   const seen: Seen = { workflow, status, message: condition.message, around };
   const answer = answers[condition.reason as WorkflowReason] as ((seen: Seen) => Why) | undefined;
-  return answer?.(seen) ?? { sentence: condition.message, command: describeRun(workflow) };
+  return withBound(answer?.(seen) ?? { sentence: condition.message, command: describeRun(workflow) }, seen);
+}
+
+/** A live run may wait for a canvas that its queue holds back, and it is part of the reason why others do. */
+function withBound(why: Why, { workflow, status, around }: Seen): Why {
+  const queue = queueNamed(workflow.metadata.annotations?.[canvasQueueAnnotation], around);
+  const bound = queue === undefined || status.finishedAt !== undefined ? undefined : canvasBound(queue);
+  return bound === undefined || status.state === 'OperatorFull'
+    ? why
+    : { ...why, sentence: `${why.sentence}; ${bound.sentence}` };
 }
 
 /** Only an event can say that the round waits, because status still shows the earlier end. */

@@ -32,6 +32,8 @@ export type CauseName =
   | 'MaxParallel'
   | 'SameCall'
   | 'MaxInFlight'
+  | 'MaxRunning'
+  | 'CanvasQueueFull'
   | 'RateLimit'
   | 'PoolCannotGrow'
   | 'PoolTooSmall'

@@ -14,6 +14,36 @@ export interface WaitingMessage {
   bury(why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void>;
 }
 
+/** A message that a search has come upon. */
+export interface FoundMessage {
+  /** Empty if the message is too long to be searched. */
+  readonly text: string;
+  /** Call it when the message is to be taken. */
+  open(): Promise<WaitingMessage>;
+}
+
+export interface SearchOrder {
+  /** Shows the messages again that were shown before. */
+  readonly fromStart: boolean;
+  /** If false, nothing more is fetched from the broker. */
+  readonly readsOn: boolean;
+}
+
+export interface SearchPage {
+  /** Empty at the end of the queue. */
+  readonly messages: readonly FoundMessage[];
+  /** Messages of earlier pages may be gone. Those that are not will be shown again. */
+  readonly isAnew: boolean;
+  /** The search has ended, because the broker may drop messages that it hands out more often. */
+  readonly isWorn?: boolean;
+}
+
+/** Waiting messages that are in this process, and the memory that they take. */
+export interface HandedOut {
+  readonly count: number;
+  readonly bytes: number;
+}
+
 /** `terminates`: the request also ends tasks that run. */
 export type RevokeListener = (ids: readonly string[], terminates: boolean) => void;
 
@@ -21,6 +51,12 @@ export type RevokeListener = (ids: readonly string[], terminates: boolean) => vo
 export interface CanvasBroker {
   /** Up to `most` messages, and at most `MOST_CANVASES`: the most urgent, of these the oldest. Empty for an empty queue. */
   oldest(queue: string, most: number): Promise<readonly WaitingMessage[]>;
+  /** The next few waiting messages that no call has shown yet. It must not run beside `oldest` for the same queue. */
+  search?(queue: string, order: SearchOrder): Promise<SearchPage>;
+  /** Only for a broker that shows a message by handing it out. */
+  handedOut?(queue: string): HandedOut;
+  /** Ends the search, and returns what was handed out. */
+  letGo?(queue: string): void;
   /** Calls `ring` once, when the queue may have a message. It is only a hint, and not every broker gives it. */
   onMessage?(queue: string, ring: () => void): void;
   /**

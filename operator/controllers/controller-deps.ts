@@ -16,6 +16,7 @@ import type { EngineRegistry } from '../engines/engine-registry.ts';
 import type { Controller, RunningController } from '../control/controller.ts';
 import type { ObjectlessRuns } from '../objectless/objectless-runs.ts';
 import type { AskedPools } from '../observed/asked-pools.ts';
+import type { CanvasHolds } from '../observed/canvas-holds.ts';
 import type { DeletedNamespaces } from '../observed/deleted-namespaces.ts';
 import type { SilentWorker } from '../observed/silent-worker.ts';
 import type { StuckPools } from '../observed/stuck-pools.ts';
@@ -38,6 +39,8 @@ export interface ControllerDeps {
   readonly stuckPools: StuckPools;
   /** Pools that start a pod so that canvases learn the routes of their app. */
   readonly askedPools: AskedPools;
+  /** The bounds that queues for canvases have reached. */
+  readonly canvasHolds: CanvasHolds;
   /** Queues with waiting messages that no worker takes. */
   readonly stalled: StalledQueues;
   /** Workers that have claimed messages and no longer renew their lease. */

@@ -117,7 +117,9 @@ export class HandOvers {
     const made = await makeWorkflow(run, this.#options);
     if (made.is === 'NamespaceGone') return this.#shelf.abandon();
     if (made.is === 'Refused') {
-      this.#refusedAtMs = timers.nowMs();
+      // A promised Workflow that a policy refuses is not tried again, and says nothing about the others.
+      const isFinal = run.objectless.isOwed === true && withRefusal(run, made.why).objectless.isOwed !== true;
+      if (!isFinal) this.#refusedAtMs = timers.nowMs();
       log.warn(
         { workflow: keyOf(run), why: made.why },
         'the API server refuses the Workflow; its run stays without one',

@@ -1,7 +1,3 @@
-import { defined } from '#core/base/defined.ts';
-import { parseDurationMs } from '#core/base/duration.ts';
-import { secondsTimeOf } from '#core/base/iso-date.ts';
-import type { Canvas } from '#core/canvas/element.ts';
 import { isObjectless, objectlessOriginOf, type ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -15,24 +11,9 @@ import { emptyTally, SmallMemory, type QueueTally } from '../small-runs/small-ta
 import type { SmallRun } from '../small-runs/small-run.ts';
 import { withSpec, withStatus } from './changed-run.ts';
 import { ConnectionRuns } from './connection-runs.ts';
+import { newRunOf, type NewRun } from './new-run.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { tagIn, tagOf } from './objectless-uid.ts';
-
-export interface NewRun {
-  /** The Workflow that the run would have. */
-  readonly wanted: KubeObject;
-  readonly notes: readonly string[];
-  /** The canvas, if it hides arguments or is too large for the Workflow. */
-  readonly apart?: string | undefined;
-  /** Whether it gets its Workflow at once. Default: if it has `apart`. */
-  readonly isWanted?: boolean;
-  /** The length of its message. Default 0. */
-  readonly bytes?: number;
-  /** Whether it was promised a Workflow for which its queue has no place now. Default false. */
-  readonly isOwed?: boolean;
-  /** The canvas, if it may be a small run. */
-  readonly small?: Canvas | undefined;
-}
 
 /** Each connection may hand so many runs to the engine. For more, all share a quarter of the operator's memory. */
 const engineRoom = { runs: 1_000, bytesOfRun: 32 * 1024 };
@@ -49,7 +30,7 @@ export class ObjectlessRuns {
   readonly #places = new Map<string, ConnectionRuns>();
   readonly #listeners = new Set<(change: Change<ObjectlessRun>) => void>();
   readonly #loadListeners = new Set<(ref: ConnectionRef) => void>();
-  readonly #fewerListeners = new Set<(queueKey: string) => void>();
+  readonly #fewerListeners = new Set<(queueKey: string, isCrowdingNews: boolean) => void>();
   readonly #smallMemory: SmallMemory;
   readonly #stops: readonly (() => void)[];
 
@@ -124,8 +105,19 @@ export class ObjectlessRuns {
       .find((run) => run !== undefined && run.stage !== 'Passed');
   }
 
-  /** Tells the key of a TaskQueue when one of its small runs has stopped running. */
-  onFewerSmall(listener: (queueKey: string) => void): () => void {
+  /** Also finds one that the engine has been given, and has not begun yet. */
+  smallOrPassed(run48: string, namespace: string): SmallRun | undefined {
+    return this.#in(namespace).flatMap(({ small }) => small.runs?.find(run48) ?? [])[0];
+  }
+
+  /** Whether a small run has this key, and does not only wait for its time. */
+  runsSmall(key: string): boolean {
+    const { namespace, name } = nameOf(key);
+    return this.#in(namespace).some(({ small }) => small.runs?.roll.isRunning(name) === true);
+  }
+
+  /** Tells the key of a TaskQueue when one of its small runs has stopped running, or `isCrowded` has changed. */
+  onFewerSmall(listener: (queueKey: string, isCrowdingNews: boolean) => void): () => void {
     this.#fewerListeners.add(listener);
     return () => this.#fewerListeners.delete(listener);
   }
@@ -150,30 +142,17 @@ export class ObjectlessRuns {
     return () => this.#loadListeners.delete(listener);
   }
 
-  /** Stores the run of a canvas, unless one with its name was stored before. Rejects when the store fails. */
-  async add({ spec }: TaskQueue, added: NewRun): Promise<void> {
-    const { wanted, notes, apart, bytes = 0, isWanted = apart !== undefined, isOwed, small } = added;
+  /** Stores the run of a canvas, unless one with its name was stored before. False if it `mustBeSmall` and cannot. Rejects when the store fails. */
+  async add({ spec }: TaskQueue, added: NewRun): Promise<boolean> {
+    const { wanted, apart, small, mustBeSmall } = added;
     const { namespace = '', name } = wanted.metadata;
-    const { connection, canvases: { workflowAfter = '0s' } = {} } = spec;
-    const place = this.#connect({ namespace, name: connection });
-    const creationTimestamp = secondsTimeOf(this.#options.nowMs());
-    const run: ObjectlessRun = {
-      ...(wanted as Workflow),
-      metadata: {
-        ...(wanted as Workflow).metadata,
-        namespace,
-        uid: place.newUid(),
-        resourceVersion: '1',
-        generation: 1,
-        creationTimestamp,
-      },
-      objectless: {
-        ...{ connection, notes, bytes, isWanted },
-        ...defined({ isOwed: isOwed === true || undefined, workflowAfterMs: parseDurationMs(workflowAfter) }),
-      },
-    };
-    const admitted = small === undefined || isWanted ? undefined : place.small.admit(run, small, apart);
+    const place = this.#connect({ namespace, name: spec.connection });
+    const run = newRunOf(added, spec, { uid: place.newUid(), nowMs: this.#options.nowMs() });
+    const admitted =
+      small === undefined || run.objectless.isWanted === true ? undefined : place.small.admit(run, small, apart);
+    if (admitted === undefined && mustBeSmall === true) return false;
     await (admitted ?? place.shelf.change(name, () => ({ is: 'Add', run, apart })));
+    return true;
   }
 
   /** Like `patchStatus` for an object: throws `Conflict` if the run has changed since it was read. */
@@ -281,7 +260,8 @@ export class ObjectlessRuns {
         onLoaded: () => {
           for (const listener of this.#loadListeners) listener(ref);
         },
-        onFewer: (queue) => this.#fewerListeners.forEach((listener) => listener(`${ref.namespace}/${queue}`)),
+        onFewer: (queue, isCrowdingNews = false) =>
+          this.#fewerListeners.forEach((listener) => listener(`${ref.namespace}/${queue}`, isCrowdingNews)),
         smallMemory: this.#smallMemory,
         hasRoom: (more) =>
           place.shelf.runs.size + more <= engineRoom.runs ||

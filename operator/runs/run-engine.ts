@@ -210,6 +210,10 @@ export class RunEngine {
     return this.#byUid.get(uid);
   }
 
+  findByRun48(run48: string): RunDriver | undefined {
+    return this.#byRun48.get(run48);
+  }
+
   /**
    * Due messages that the window holds back, by the queue's name on the wire. Undefined until all earlier runs were
    * taken over.

@@ -16,8 +16,11 @@ import type { Host } from '../runs/guest-runs.ts';
 import { isSending } from './small-outboxes.ts';
 import { storedPartsOf } from './small-roll.ts';
 import type { Exit, SmallRun } from './small-run.ts';
+import type { QueueTally } from './small-tallies.ts';
 
 const atOnce = 32;
+/** The engine takes so many however full it is, because the runs that fill it may wait for them or for other queues. */
+const leastRoom = 200;
 
 export const cancelExit: Exit = { isUrgent: true, change: (run) => withSpec(run, { cancel: true }) };
 export const wantedExit: Exit = { isUrgent: true, change: (run) => withWanted(run, true) };
@@ -42,6 +45,8 @@ export interface ExitsOptions {
   readonly shelf: Pick<LiveShelf, 'change' | 'runs'>;
   /** Whether the engine has memory for so many more runs. */
   readonly hasRoom: (more: number) => boolean;
+  /** Called with the name of a TaskQueue when `isCrowded` of its tally has changed. */
+  readonly onFewer: (queue: string, isCrowdingNews: true) => void;
   /** Called when the record has become a run of the engine. */
   readonly passed: (run: SmallRun) => void;
   /** Called when the store has another record than is known here. */
@@ -58,6 +63,9 @@ export class SmallExits {
   readonly #brief = new Set<SmallRun>();
   readonly #waiting = new Set<SmallRun>();
   readonly #going = new Set<SmallRun>();
+  /** The names of those that the engine has now. */
+  readonly #arrived = new Set<string>();
+  #crowded = new Set<QueueTally>();
   /** They are tried again at the next look. */
   #failed = new Set<SmallRun>();
 
@@ -65,15 +73,12 @@ export class SmallExits {
     this.#options = options;
   }
 
-  /** How many runs wait until the engine has room for them. */
-  get waiting(): number {
-    return this.#brief.size + this.#waiting.size;
-  }
-
   /** Whether a run keeps such news in memory for the engine. That finds the rest in the result store, a moment later. */
   takesAlong(news: Observation): boolean {
     if (news.seen === 'Succeeded' && news.result.length > limits.resultBytes) return false;
-    return news.seen === 'Lost' || this.#urgent.size + this.waiting + this.#failed.size < atOnce;
+    return (
+      news.seen === 'Lost' || this.#urgent.size + this.#brief.size + this.#waiting.size + this.#failed.size < atOnce
+    );
   }
 
   /** Call it when a run has got an exit, and again whenever a write or a message of such a run has ended. */
@@ -90,7 +95,25 @@ export class SmallExits {
     const failed = this.#failed;
     this.#failed = new Set();
     for (const run of failed) this.consider(run);
+    for (const name of this.#arrived) if (!this.#options.shelf.runs.has(name)) this.#arrived.delete(name);
     this.#goOn();
+    this.#tellCrowded();
+  }
+
+  #hasRoom(reserve: number): boolean {
+    return this.#arrived.size + this.#going.size < leastRoom || this.#options.hasRoom(this.#going.size + 1 - reserve);
+  }
+
+  #tellCrowded(): void {
+    const [before, crowded] = [this.#crowded, new Set<QueueTally>()];
+    for (const [line, reserve] of this.#lines())
+      for (const { tally, stage } of this.#hasRoom(reserve) ? [] : line) if (stage === 'Live') crowded.add(tally);
+    this.#crowded = crowded;
+    for (const tally of [...before, ...crowded]) {
+      if (tally.isCrowded === crowded.has(tally)) continue;
+      tally.isCrowded = !tally.isCrowded;
+      this.#options.onFewer(tally.queue, true);
+    }
   }
 
   #lineOf({ isUrgent = false, isBrief = false }: Exit): Set<SmallRun> {
@@ -98,15 +121,19 @@ export class SmallExits {
     return isBrief ? this.#brief : this.#waiting;
   }
 
-  #goOn(): void {
-    const lines = [
+  /** Each line, with how many more runs it may give to a full engine. */
+  #lines(): readonly (readonly [Set<SmallRun>, number])[] {
+    return [
       [this.#urgent, Infinity],
       [this.#brief, roomForBrief],
       [this.#waiting, 0],
-    ] as const;
-    for (const [line, reserve] of lines)
+    ];
+  }
+
+  #goOn(): void {
+    for (const [line, reserve] of this.#lines())
       for (const run of line) {
-        if (this.#going.size >= atOnce || !this.#options.hasRoom(this.#going.size + 1 - reserve)) return;
+        if (this.#going.size >= atOnce || !this.#hasRoom(reserve)) return;
         line.delete(run);
         if (run.stage === 'Live') void this.#try(run);
       }
@@ -138,6 +165,7 @@ export class SmallExits {
       return { is: 'TakeOver', run: run.exit?.change?.(workflow) ?? workflow, state };
     });
     if (run.stage !== 'Live') return;
+    this.#arrived.add(name);
     if (shelf.runs.get(name)?.metadata.uid === uid) passed(run);
     else outdated();
   }

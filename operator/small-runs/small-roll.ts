@@ -19,7 +19,7 @@ export interface RollOptions extends OpenPorts {
   readonly smallMemory: SmallMemory;
   readonly nowMs: () => number;
   /** Called with the name of a TaskQueue when one of its runs has ended, has left, or has begun to wait for its time. */
-  readonly onFewer: (queue: string) => void;
+  readonly onFewer: (queue: string, isCrowdingNews?: boolean) => void;
 }
 
 /** Throws if the record is damaged, or another version has planned its run. */
@@ -56,6 +56,11 @@ export class SmallRoll {
 
   find(run48: string): SmallRun | undefined {
     return this.#byRun48.get(run48);
+  }
+
+  isRunning(name: string): boolean {
+    const run = this.byName.get(name);
+    return run !== undefined && runs(run.places);
   }
 
   add(record: SmallRecord, parts: OpenParts, stage: Stage): SmallRun {
@@ -173,7 +178,7 @@ export class SmallRoll {
     if (run.stage === 'Passed' || run.stage === 'Gone') return;
     const { tally, places } = run;
     tally.live += sign;
-    if (places.length === 0 || !places.every(isScheduled)) tally.running += sign;
+    if (runs(places)) tally.running += sign;
     if (run.isOwed) tally.owed += sign;
     tally.bytes += sign * run.bytes;
     tally.total += sign * run.total;
@@ -186,6 +191,7 @@ export class SmallRoll {
 const isSent = ({ kind }: Place): boolean => kind === 'Sent';
 const isResting = ({ kind }: Place): boolean => kind === 'Resting';
 const isScheduled = ({ kind }: Place): boolean => kind === 'Scheduled';
+const runs = (places: readonly Place[]): boolean => places.length === 0 || !places.every(isScheduled);
 
 function keepIn(set: Set<SmallRun>, run: SmallRun, belongs: boolean): void {
   if (belongs) set.add(run);

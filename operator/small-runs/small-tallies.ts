@@ -7,6 +7,8 @@ export interface QueueTally {
   running: number;
   /** Those that are owed a Workflow. */
   owed: number;
+  /** Whether some of them wait until the engine has room for them. */
+  isCrowded: boolean;
   /** The size of their records in Redis. */
   bytes: number;
   /** Their tasks: all, those that have ended, and those in flight. */
@@ -16,7 +18,7 @@ export interface QueueTally {
 }
 
 export function emptyTally(queue: string): QueueTally {
-  return { queue, live: 0, running: 0, owed: 0, bytes: 0, total: 0, done: 0, inFlight: 0 };
+  return { queue, live: 0, running: 0, owed: 0, isCrowded: false, bytes: 0, total: 0, done: 0, inFlight: 0 };
 }
 
 /** The memory that the small runs of all connections of an operator may use, in bytes, and what they use. */

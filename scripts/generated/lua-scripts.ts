@@ -19,6 +19,7 @@ const shared: Readonly<Record<string, string>> = {
 /** What only TypeScript needs. */
 const ofTypeScript: Readonly<Record<string, string>> = {
   readDepths: 'io/brokers/redis/depths/read-depths.lua',
+  searchList: 'io/brokers/redis/search-list.lua',
   ring: 'io/brokers/redis/ring.lua',
   writeObjectless: 'io/objectless/redis/write.lua',
   writeSmall: 'io/objectless/redis/write-small.lua',

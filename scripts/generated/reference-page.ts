@@ -18,6 +18,7 @@ import {
   workflowReasons,
   workflowTemplateReasons,
 } from '#core/resources/reasons.ts';
+import { takesCanvasesReasons } from '#core/resources/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
 import { oneRunKeys } from '#core/resources/templates/workflow-template.ts';
 import { buildTable } from './markdown-table.ts';
@@ -32,6 +33,7 @@ export const reasonTables = {
   'CronWorkflow, why a time was skipped': skipReasons,
   'TaskQueue, condition Ready': taskQueueReasons,
   'TaskQueue, condition MessagesKept': messagesKeptReasons,
+  'TaskQueue, condition TakesCanvases': takesCanvasesReasons,
   'TaskQueue, Kubernetes events': taskQueueEventReasons,
   'WorkerPool, condition Ready': workerPoolReadyReasons,
   'WorkerPool, condition ScalingLimited': scalingLimitedReasons,

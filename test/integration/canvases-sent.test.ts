@@ -268,14 +268,20 @@ describe.each(['Redis', 'RabbitMQ'])('on %s', (broker) => {
     });
 
     test('keeps one that waits from beginning, and live runs are bounded', async () => {
-      // RabbitMQ keeps the message until it is the next.
-      const isTakenOut = "second.state == 'REVOKED' and waiting('narrow') == 1";
-      const shown = await python([
+      const ids = await python([
         "send = lambda gate: app.send_task('arpeggio.run', [stuck.si(gate)], queue='narrow')",
         "first, second, third = send('one'), send('two'), send('three')",
         "until(lambda: notes.exists('test:called:one'))",
         'second.revoke()',
-        `until(lambda: ${broker === 'Redis' ? isTakenOut : "waiting('narrow') == 2"})`,
+        ...(broker === 'Redis' ? ["until(lambda: second.state == 'REVOKED' and waiting('narrow') == 1)"] : []),
+        'show([first.id, second.id, third.id])',
+      ]);
+      // RabbitMQ keeps the message until it is the next, and does not count those that the operator has looked at.
+      await expect
+        .poll(() => readObject(cluster.api, 'TaskQueue', space.name, 'narrow'))
+        .toMatchObject({ status: { waiting: broker === 'Redis' ? 1 : 2 } });
+      const shown = await python([
+        `first, second, third = map(app.AsyncResult, ${JSON.stringify(ids)})`,
         'left = third.state',
         "open_gate('one'); open_gate('three')",
         "show([left, first.get(timeout=60), third.get(timeout=60), second.state, notes.exists('test:called:two')])",

@@ -2,6 +2,7 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { errorText } from '#core/base/error-text.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { canvasBound } from '#core/why/canvas-bound.ts';
 import type { Why } from '#core/why/why.ts';
 import { poolTrouble } from '#core/why/why-pool.ts';
 import { queueTrouble } from '#core/why/why-queue.ts';
@@ -57,7 +58,7 @@ async function troubles(call: Call): Promise<readonly Finding[]> {
   );
   const found = await Promise.all([
     troublesOf(call, 'queue', listAll<TaskQueue & KubeObject>(call, kinds.queue), (queue) =>
-      queue.spec.paused === true ? undefined : queueTrouble(queue),
+      queue.spec.paused === true ? undefined : (queueTrouble(queue) ?? canvasBound(queue)),
     ),
     troublesOf(call, 'pool', listAll<WorkerPool & KubeObject>(call, kinds.pool), (pool) =>
       pool.spec.paused === true || pool.spec.replicas === 0
@@ -79,7 +80,9 @@ async function troublesOf<T extends KubeObject>(
       const { name, namespace = '' } = object.metadata;
       const about = `${kind}/${name}${isSet(call, 'allNamespaces') ? ` in ${namespace}` : ''}`;
       const why = troubleOf(object);
-      return why === undefined ? [] : [{ about, state: 'Bad' as const, ...why }];
+      // Whoever wrote a maxRunning wants canvases to wait, and still has to hear that they do.
+      const state: Finding['state'] = why?.cause === 'MaxRunning' ? 'Good' : 'Bad';
+      return why === undefined ? [] : [{ about, state, ...why }];
     });
   } catch (error) {
     // That Arpeggio is not installed has been said.

@@ -22,6 +22,9 @@ export interface AmqpDelivery {
   readonly text: string;
   /** The broker has delivered it before. */
   readonly isRedelivered: boolean;
+  /** How often it has come back to a quorum queue. */
+  readonly returns?: number;
+  readonly priority?: number;
 }
 
 type Received = GetMessage | ConsumeMessage;
@@ -230,6 +233,8 @@ export class QueueTap {
       queue: this.queue,
       text: textFromAmqp({ ...properties, body, headers }, { exchange, routingKey }),
       isRedelivered: redelivered || sentAnewHeader in headers,
+      returns: returnsOf(message),
+      priority: (message.properties.priority as number | undefined) ?? 0,
     };
     this.#origins.set(delivery, { channel, message });
     return delivery;

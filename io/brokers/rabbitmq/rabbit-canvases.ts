@@ -2,14 +2,23 @@ import type { Redis } from 'ioredis';
 import { revokedIds, terminates } from '#core/celery/control-message.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, DEAD_LETTERS, MARKED_SECONDS } from '../broker-keys.ts';
-import { MOST_CANVASES, type CanvasBroker, type RevokeListener, type WaitingMessage } from '../canvas-broker.ts';
+import {
+  MOST_CANVASES,
+  type CanvasBroker,
+  type HandedOut,
+  type RevokeListener,
+  type SearchOrder,
+  type SearchPage,
+  type WaitingMessage,
+} from '../canvas-broker.ts';
 import { DeclaredTasks, type DeclaredAnswer, type PoolApps } from '../declared-tasks.ts';
 import { messageId } from '../message-text.ts';
 import { answered } from '../redis/answered.ts';
 import { markScript } from '../redis/scripts.ts';
 import { revokedBefore } from '../revoked-before.ts';
 import type { AsksWorkers } from '../worker-replies.ts';
-import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
+import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
+import { HeldCanvases } from './held-canvases.ts';
 import { RabbitControl } from './rabbit-control.ts';
 
 const markAll = redisScript(markScript);
@@ -23,23 +32,14 @@ export interface RabbitCanvasesOptions {
   readonly prefix: string;
 }
 
-/** A queue for canvases, with the messages that were read and not removed yet. */
-interface Taken {
-  readonly feed: AmqpFeed;
-  readonly open: Map<AmqpDelivery, WaitingMessage>;
-}
-
-/**
- * The messages of queues for canvases. RabbitMQ cannot show a message without handing it out, so they are held without an
- * acknowledgement: if this process ends, RabbitMQ returns them.
- */
+/** The messages of queues for canvases. If this process ends, RabbitMQ returns those that it has handed out. */
 export class RabbitCanvases implements CanvasBroker {
   readonly #options: RabbitCanvasesOptions;
   readonly #keys: BrokerKeys;
   readonly #control: RabbitControl;
   readonly #declared: DeclaredTasks;
   readonly #closed = new AbortController();
-  readonly #queues = new Map<string, Taken>();
+  readonly #queues = new Map<string, HeldCanvases>();
 
   constructor(options: RabbitCanvasesOptions) {
     const { transport, questions, client, prefix } = options;
@@ -50,12 +50,25 @@ export class RabbitCanvases implements CanvasBroker {
   }
 
   async oldest(queue: string, most: number): Promise<readonly WaitingMessage[]> {
-    const taken: Taken = this.#queues.get(queue) ?? { feed: this.#options.transport.feed([queue]), open: new Map() };
-    this.#queues.set(queue, taken);
-    const missing = Math.min(most, MOST_CANVASES) - taken.open.size;
-    for (const delivery of missing > 0 ? await taken.feed.take(missing) : [])
-      taken.open.set(delivery, this.#waiting(queue, taken, delivery));
-    return Promise.all([...taken.open.values()].slice(0, most).map((message) => this.#judged(message)));
+    const held = this.#heldOf(queue);
+    const deliveries = await held.oldest(Math.min(most, MOST_CANVASES));
+    return Promise.all(deliveries.map((delivery) => this.#judged(this.#waiting(held, delivery))));
+  }
+
+  async search(queue: string, order: SearchOrder): Promise<SearchPage> {
+    const held = this.#heldOf(queue);
+    const { deliveries, ...page } = await held.search(order);
+    const open = (delivery: AmqpDelivery) => () => this.#judged(this.#waiting(held, delivery));
+    return { ...page, messages: deliveries.map((delivery) => ({ text: delivery.text, open: open(delivery) })) };
+  }
+
+  handedOut(queue: string): HandedOut {
+    return this.#queues.get(queue)?.handedOut ?? { count: 0, bytes: 0 };
+  }
+
+  letGo(queue: string): void {
+    void this.#queues.get(queue)?.letGo();
+    this.#queues.delete(queue);
   }
 
   /** RabbitMQ gives no message back that waits in a queue. */
@@ -82,11 +95,13 @@ export class RabbitCanvases implements CanvasBroker {
   close(): void {
     this.#closed.abort();
     void this.#control.close();
-    for (const { feed, open } of this.#queues.values()) {
-      feed.release([...open.keys()], 'Back');
-      void feed.close();
-    }
-    this.#queues.clear();
+    for (const queue of this.#queues.keys()) this.letGo(queue);
+  }
+
+  #heldOf(queue: string): HeldCanvases {
+    const held = this.#queues.get(queue) ?? new HeldCanvases(this.#options.transport, queue);
+    this.#queues.set(queue, held);
+    return held;
   }
 
   async #judged(message: WaitingMessage): Promise<WaitingMessage> {
@@ -94,11 +109,10 @@ export class RabbitCanvases implements CanvasBroker {
     return mark === null ? message : { ...message, isRevoked: true };
   }
 
-  #waiting(queue: string, { feed, open }: Taken, delivery: AmqpDelivery): WaitingMessage {
-    const { text } = delivery;
+  #waiting(held: HeldCanvases, delivery: AmqpDelivery): WaitingMessage {
+    const { queue, text } = delivery;
     const remove = (): Promise<void> => {
-      open.delete(delivery);
-      feed.release([delivery], 'Done');
+      held.remove(delivery);
       return Promise.resolve();
     };
     return {

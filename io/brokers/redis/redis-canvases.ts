@@ -4,12 +4,20 @@ import { JoinedCalls } from '../../redis/joined-calls.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, DEAD_LETTERS } from '../broker-keys.ts';
 import type { DeadLetter } from '../broker.ts';
-import { MOST_CANVASES, type CanvasBroker, type RevokeListener, type WaitingMessage } from '../canvas-broker.ts';
+import {
+  MOST_CANVASES,
+  type CanvasBroker,
+  type RevokeListener,
+  type SearchOrder,
+  type SearchPage,
+  type WaitingMessage,
+} from '../canvas-broker.ts';
 import { DeclaredTasks, type DeclaredAnswer, type PoolApps } from '../declared-tasks.ts';
 import { revokedBefore } from '../revoked-before.ts';
 import { answered } from './answered.ts';
 import { hearRevokesBy } from './hear-revokes.ts';
 import { ListAlarms } from './list-alarms.ts';
+import { ListSearch } from './list-search.ts';
 import { findOversized, removeOversized } from './oversized-message.ts';
 import { QueueLists } from './queue-lists.ts';
 import { readOldest } from './read-oldest.ts';
@@ -34,6 +42,8 @@ const removeAll = redisScript(`for _, text in ipairs(ARGV) do redis.call('LREM',
 interface Place {
   readonly list: string;
   readonly text: string;
+  /** Present if a search has found it. */
+  readonly mark?: string;
 }
 
 /** The messages of queues for canvases. */
@@ -46,6 +56,8 @@ export class RedisCanvases implements CanvasBroker {
   readonly #questions: WorkerQuestions;
   readonly #declared: DeclaredTasks;
   readonly #alarms: ListAlarms;
+  /** By queue, and then by list. */
+  readonly #searches = new Map<string, Map<string, ListSearch>>();
   readonly #closed = new AbortController();
 
   constructor({ client, openSubscriber, db, prefix, told }: RedisCanvasesOptions) {
@@ -70,11 +82,42 @@ export class RedisCanvases implements CanvasBroker {
     }
     const texts = await readOldest(this.#client, list, { most: Math.min(most, MOST_CANVASES) });
     const removals = new JoinedCalls((some) => answered(removeAll.run(this.#client, [list], some)));
-    return texts.map((text) => ({
-      text,
-      remove: () => removals.add(text).answer.then(() => this.#removeBytes({ list, text })),
-      bury: (why) => this.#bury(queue, { list, text }, why),
-    }));
+    return texts.map((text) => this.#waiting(queue, { list, text }, () => removals.add(text).answer));
+  }
+
+  async search(queue: string, { fromStart, readsOn }: SearchOrder): Promise<SearchPage> {
+    const searches = (fromStart ? undefined : this.#searches.get(queue)) ?? new Map<string, ListSearch>();
+    for (const list of await this.#lists.filledListsOf(queue))
+      if (!searches.has(list)) searches.set(list, new ListSearch(this.#client, list));
+    const isAnew = searches !== this.#searches.get(queue);
+    // After a failure the search begins again, because a page may be lost.
+    this.letGo(queue);
+    const pages = await Promise.all(
+      [...searches].map(async ([list, search]) => (await search.next(readsOn))?.map((found) => ({ list, ...found }))),
+    );
+    if (pages.includes(undefined)) return this.search(queue, { fromStart, readsOn });
+    this.#searches.set(queue, searches);
+    const places = pages.flatMap((page) => page ?? []);
+    // What a search finds is usually among the newest.
+    const open = (place: Place) => () =>
+      Promise.resolve(this.#waiting(queue, place, () => answered(this.#client.lrem(place.list, 1, place.text))));
+    return { isAnew, messages: places.map((place) => ({ text: place.text, open: open(place) })) };
+  }
+
+  letGo(queue: string): void {
+    this.#searches.delete(queue);
+  }
+
+  #waiting(queue: string, place: Place, remove: () => Promise<unknown>): WaitingMessage {
+    const removed = (): void => this.#searches.get(queue)?.get(place.list)?.noteRemoved(place.mark);
+    return {
+      text: place.text,
+      remove: () =>
+        remove()
+          .then(() => this.#removeBytes(place))
+          .then(removed),
+      bury: (why) => this.#bury(queue, place, why).then(removed),
+    };
   }
 
   /** Only messages without a priority are heard. */

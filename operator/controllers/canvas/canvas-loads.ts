@@ -1,34 +1,15 @@
-import { limits } from '#core/base/limits.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
-import { freePlaces, isRunning } from '../../objectless/object-places.ts';
+import { isRunning } from '../../objectless/object-places.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { isLive } from '../workflow/workflow-settings.ts';
+import { noLoad, type Load, type Loads } from './canvas-room.ts';
 import { largeBytesOf, sentCanvasOf } from './canvas-workflow.ts';
 import { deleteSurplus } from './delete-surplus.ts';
 import { KnownWorkflows } from './known-workflows.ts';
-
-export interface Room {
-  /** How many more canvases may be taken from the queue. */
-  readonly runs: number;
-  /** How many of them may get their Workflow at once. */
-  readonly places: number;
-}
-
-interface Load {
-  running: number;
-  live: number;
-  /** Live runs without an object that are getting a Workflow, and those that wait for a place for one. */
-  wanted: number;
-  owed: number;
-  /** The size of the messages of runs without an object, unless their canvas is large. */
-  bytes: number;
-  /** The size of the large canvases. */
-  largeBytes: number;
-}
 
 /** Counts the runs of each queue for canvases. The cost for one run does not grow with the number of others. */
 export class CanvasLoads {
@@ -45,7 +26,7 @@ export class CanvasLoads {
   }
 
   /** Also has the queue's surplus of ended Workflows deleted. */
-  async roomIn(queue: TaskQueue): Promise<Room> {
+  async of(queue: TaskQueue): Promise<Loads> {
     const key = keyOf(queue);
     const counting = this.#ofObjects.get(key) ?? this.#countObjects(queue);
     this.#ofObjects.set(key, counting);
@@ -53,17 +34,8 @@ export class CanvasLoads {
       this.recount(key);
       throw error;
     });
-    const [own, small] = [this.#ofObjectless.get(key) ?? noLoad(), this.#deps.objectless.smallIn(queue)];
-    const { paused, canvases: { maxRunning = Infinity } = {} } = queue.spec;
-    const isFull =
-      own.bytes >= limits.liveObjectlessBytes || objects.largeBytes + own.largeBytes >= limits.liveLargeCanvasBytes;
-    const runs = Math.min(
-      maxRunning - objects.running - own.running - small.running,
-      limits.runningCanvases - objects.live - own.live,
-    );
-    // Runs that are owed a Workflow come first.
-    const places = own.owed + small.owed > 0 ? 0 : freePlaces(queue, objects) - own.wanted;
-    return { runs: paused === true || isFull ? 0 : runs, places };
+    const objectless = { ...(this.#ofObjectless.get(key) ?? noLoad()) };
+    return { objects, objectless, small: { ...this.#deps.objectless.smallIn(queue) } };
   }
 
   /** Call it when a TaskQueue or one of its Workflow objects has changed. */
@@ -82,6 +54,7 @@ export class CanvasLoads {
     const load = this.#ofObjectless.get(key) ?? noLoad();
     load.running += isRunning(run) ? sign : 0;
     load.live += sign;
+    load.unadmitted += isUnadmitted(run) ? sign : 0;
     const waitsAs = isLive(run) ? waitingFor(run) : undefined;
     if (waitsAs !== undefined) load[waitsAs] += sign;
     load.bytes += largeBytesOf(run) > 0 ? 0 : sign * (run.objectless.bytes ?? 0);
@@ -96,7 +69,8 @@ export class CanvasLoads {
     void this.#deleteSurplus(queue, isOwn);
     const live = (await this.workflows.in(queue.metadata.namespace)).filter(isOwn).filter(isLive);
     const largeBytes = live.reduce((sum, each) => sum + largeBytesOf(each), 0);
-    return { ...noLoad(), running: live.filter(isRunning).length, live: live.length, largeBytes };
+    const [running, unadmitted] = [live.filter(isRunning).length, live.filter(isUnadmitted).length];
+    return { ...noLoad(), running, live: live.length, unadmitted, largeBytes };
   }
 
   /** Canvases do not wait for it. Each deletion has the queue counted again, and with that its surplus. */
@@ -116,8 +90,8 @@ export class CanvasLoads {
 }
 
 /** The key of the TaskQueue in which the canvas of a Workflow came. */
-export function queueKeyOf(workflow: Workflow): string | undefined {
-  const canvas = sentCanvasOf(workflow);
+export function queueKeyOf(workflow: Workflow | undefined): string | undefined {
+  const canvas = workflow && sentCanvasOf(workflow);
   return canvas && `${workflow.metadata.namespace}/${canvas.queue}`;
 }
 
@@ -126,6 +100,6 @@ function waitingFor({ objectless }: ObjectlessRun): 'wanted' | 'owed' | undefine
   return objectless.isOwed === true ? 'owed' : undefined;
 }
 
-function noLoad(): Load {
-  return { running: 0, live: 0, wanted: 0, owed: 0, bytes: 0, largeBytes: 0 };
+export function isUnadmitted({ status }: Workflow): boolean {
+  return status?.state === 'OperatorFull';
 }

@@ -1,49 +1,47 @@
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { MOST_CANVASES } from '#io/brokers/canvas-broker.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { Requeue, RunningController } from '../../control/controller.ts';
 import { isRunning } from '../../objectless/object-places.ts';
-import { queuesOf, queuesOnWire, wireNameOf } from '../../observed/routed-queue.ts';
+import { queuesOf, queuesOnWire } from '../../observed/routed-queue.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { isLive } from '../workflow/workflow-settings.ts';
-import { CanvasLoads, queueKeyOf, type Room } from './canvas-loads.ts';
+import { CanvasIntake } from './canvas-intake.ts';
+import { CanvasLoads, isUnadmitted, queueKeyOf } from './canvas-loads.ts';
 import { CanvasPortsRegistry } from './canvas-ports.ts';
-import { takeCanvases, type Intake } from './take-canvas.ts';
-
-/** How many Workflow objects of a queue are made at once. */
-const objectsAtOnce = 8;
-const lookAgainMs = 250;
-/** Canvases that come in quick succession are taken together, which costs much less for each. */
-const gatherMs = 20;
+import { roomOf } from './canvas-room.ts';
 
 /** Makes a run of each message in the TaskQueues whose messages are canvases. */
 export function createCanvasQueueController(deps: ControllerDeps): ControllerSetup {
   const { reflectors, connections, objectless } = deps;
   const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
   const loads = new CanvasLoads(deps);
-  const memory = { made: new Set<string>(), noted: new Set<string>() };
   /** The keys of the queues that had no room when they were last looked at. */
   const full = new Set<string>();
   const stops: (() => void)[] = [];
   let running: RunningController | undefined;
+  const intake = new CanvasIntake(deps, loads, (key) => running?.enqueue(key));
+  const look = async (queue: TaskQueue, signal: AbortSignal): Promise<Requeue | 'Closed' | undefined> => {
+    const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
+    const open = ports.get(ref);
+    full.add(keyOf(queue));
+    const wasLoaded = objectless.isLoaded(ref);
+    const load = await loads.of(queue);
+    if (open === undefined || queue.spec.paused === true) return 'Closed';
+    if (!wasLoaded || !objectless.isLoaded(ref) || signal.aborted) return undefined;
+    if (roomOf(queue, load, 'Any').bound === undefined) full.delete(keyOf(queue));
+    return intake.pass(queue, load, open);
+  };
   return {
     controller: {
       name: 'canvas-queue',
       reconcile: async (key, signal) => {
         full.delete(key);
         const queue = reflectors.taskQueues.get(key);
-        if (queue === undefined || !takesCanvases(queue)) return undefined;
-        const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
-        const open = ports.get(ref);
-        full.add(key);
-        const wasLoaded = objectless.isLoaded(ref);
-        const room = await loads.roomIn(queue);
-        const isCounted = wasLoaded && objectless.isLoaded(ref);
-        if (open === undefined || !isCounted || room.runs <= 0 || signal.aborted) return undefined;
-        full.delete(key);
-        return takeSome(queue, { room, loads, wake: () => running?.enqueue(key) }, { ...open, ...memory, deps });
+        const again = queue !== undefined && takesCanvases(queue) ? await look(queue, signal) : 'Closed';
+        if (again === 'Closed') intake.forget(key);
+        return again === 'Closed' ? undefined : again;
       },
     },
     concurrency: 8,
@@ -60,37 +58,6 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
       return Promise.resolve();
     },
   };
-}
-
-async function takeSome(
-  queue: TaskQueue,
-  { room, loads, wake }: { readonly room: Room; readonly loads: CanvasLoads; readonly wake: () => void },
-  intake: Intake,
-): Promise<Requeue | undefined> {
-  const hasPlaces = room.places > 0;
-  const makesObjects = hasPlaces && makesObjectsAtOnce(queue);
-  const most = Math.min(room.runs, makesObjects ? Math.min(room.places, objectsAtOnce) : MOST_CANVASES);
-  const waiting = await intake.canvases.oldest(wireNameOf(queue), most);
-  if (waiting.length === 0) {
-    if (!makesObjects) intake.canvases.onMessage?.(wireNameOf(queue), wake);
-    return lookAgain(queue, intake.deps);
-  }
-  try {
-    const taken = await takeCanvases(queue, waiting, { ...intake, hasPlaces });
-    if (taken.includes('Waits')) return { requeueAfterMs: lookAgainMs };
-    return { requeueAfterMs: makesObjects || waiting.length === MOST_CANVASES ? 0 : gatherMs };
-  } finally {
-    if (makesObjects) loads.recount(keyOf(queue));
-  }
-}
-
-/**
- * A queue is looked at when its depth changes. If the last reading still counts the messages that were taken since, a new
- * message in their place is no change.
- */
-function lookAgain(queue: TaskQueue, { depths }: ControllerDeps): Requeue | undefined {
-  const reading = depths.get({ namespace: queue.metadata.namespace, name: queue.spec.connection });
-  return (reading?.waiting.get(wireNameOf(queue)) ?? 0) === 0 ? undefined : { requeueAfterMs: lookAgainMs };
 }
 
 /** A queue is looked at when it, its depth or its connection changes, and when a run of it makes room for another. */
@@ -121,24 +88,25 @@ function wakes(
       const hasEnded =
         previous !== undefined &&
         [isRunning, isLive].some((is) => is(previous) && (object === undefined || !is(object)));
-      for (const each of [object, previous]) recount(each && queueKeyOf(each), hasEnded);
+      for (const each of [object, previous]) recount(queueKeyOf(each), hasEnded || changesAdmission(object, previous));
     }),
     workflows.expected.subscribe((gone: Workflow) => recount(queueKeyOf(gone), true)),
     objectless.onLoaded(wakeAllOf),
-    objectless.onFewerSmall((key) => {
-      if (full.has(key)) running.enqueue(key);
+    objectless.onFewerSmall((key, isCrowdingNews) => {
+      if (full.has(key) || isCrowdingNews) running.enqueue(key);
     }),
     objectless.subscribe((change) => {
       loads.note(change);
       const { object, previous } = change;
       const key = previous !== undefined && (object === undefined || !isRunning(object)) && queueKeyOf(previous);
       if (typeof key === 'string' && full.has(key)) running.enqueue(key);
+      if (changesAdmission(object, previous)) recount(queueKeyOf(object ?? previous), true);
     }),
   ];
 }
 
-function makesObjectsAtOnce({ spec }: TaskQueue): boolean {
-  return spec.canvases?.workflowAfter === undefined;
+function changesAdmission(...versions: readonly (Workflow | undefined)[]): boolean {
+  return versions.filter((each) => each !== undefined && isUnadmitted(each)).length === 1;
 }
 
 function takesCanvases({ spec, metadata }: TaskQueue): boolean {

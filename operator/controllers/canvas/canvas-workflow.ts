@@ -4,6 +4,7 @@ import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#cor
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { stampsAnnotation, type Translation } from '#core/from-celery/translate-canvas.ts';
+import { canvasQueueAnnotation } from '#core/resources/canvas-queue-annotation.ts';
 import { canvasDefaults, type TaskQueue } from '#core/resources/task-queue.ts';
 import { decodeTraceparent, traceparentAnnotation, traceparentHeader } from '#core/telemetry/trace.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -12,7 +13,8 @@ import { apiVersionOf, resources } from '#io/kube/resource.ts';
 /** Annotations of a Workflow that was made from the message of a Celery client. */
 const annotations = {
   taskId: 'arpeggio.dev/celery-task-id',
-  queue: 'arpeggio.dev/celery-task-queue',
+  queue: canvasQueueAnnotation,
+  isInner: 'arpeggio.dev/celery-sent-by-task',
   ignoresResult: 'arpeggio.dev/celery-ignore-result',
   resultExpires: 'arpeggio.dev/celery-result-expires',
   largeBytes: 'arpeggio.dev/celery-canvas-bytes',
@@ -46,6 +48,19 @@ export function sentCanvasOf({ metadata }: KubeObject): SentCanvas | undefined {
 /** Whether the client sent the canvas with `ignore_result`, and so reads nothing under its id. */
 export function ignoresResult({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[annotations.ignoresResult] === 'true';
+}
+
+/** Whether a task of a run that was live has sent the canvas. That task may wait for it. */
+export function isInner({ metadata }: KubeObject): boolean {
+  return metadata.annotations?.[annotations.isInner] === 'true';
+}
+
+export function asInner(workflow: KubeObject): KubeObject {
+  const { metadata } = workflow;
+  return {
+    ...workflow,
+    metadata: { ...metadata, annotations: { ...metadata.annotations, [annotations.isInner]: 'true' } },
+  };
 }
 
 /** How long the client's app keeps results. Undefined if it did not say. */

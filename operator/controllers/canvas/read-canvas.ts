@@ -8,6 +8,7 @@ import type { DecodeError } from '#core/celery/decode-error.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { celeryException, type CeleryException } from '#core/celery/exception.ts';
 import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/result-expiry.ts';
+import { sendersOf } from '#core/celery/senders.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
 import { hidesArguments, withoutHidden } from '#core/from-celery/hidden-arguments.ts';
@@ -96,6 +97,12 @@ export function idsOfMessage(text: string): IdsInCanvas {
   } catch {
     return noIds;
   }
+}
+
+/** The ids of the tasks that may have sent a canvas. Empty for a message that is unreadable, or would take too long. */
+export function sendersOfMessage(text: string): readonly string[] {
+  const message = text.length > limits.fetchedBytes ? undefined : decodeTaskMessage(text, inflate);
+  return message?.ok === true ? sendersOf(message.value) : [];
 }
 
 const noIds: IdsInCanvas = { ids: [], queues: [] };

@@ -17,14 +17,18 @@ import { createObject, readObject } from '#io/kube/verbs.ts';
 import { recordNotes } from '../../objectless/hand-over.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
-import { largeBytesOf, sentCanvasOf, workflowNameOf } from './canvas-workflow.ts';
+import { asInner, largeBytesOf, sentCanvasOf, workflowNameOf } from './canvas-workflow.ts';
 import { endIdsOfMessage } from './end-given-ids.ts';
 import { canvasFailure, resultExpiryIn, tooLarge, type CanvasEnd, type CanvasReading } from './read-canvas.ts';
 import { readInformed } from './read-informed.ts';
+import { sendingRunsOf } from './sending-runs.ts';
 import { withTemplate } from './with-template.ts';
 
-/** `Waits`: the message stays in its queue until more workers have said how clients send its tasks, or for room. */
-type Taken = 'Workflow' | 'Ended' | 'Waits';
+/**
+ * With `Waits` the message stays in its queue until more workers have said how clients send its tasks, or for the next
+ * call. With `NoRoom` it stays until the engine has room.
+ */
+export type Taken = 'Workflow' | 'Ended' | 'Waits' | 'NoRoom';
 
 export interface Intake extends CanvasPorts {
   readonly deps: ControllerDeps;
@@ -35,8 +39,11 @@ export interface Intake extends CanvasPorts {
   readonly made: Set<string>;
   /** The warnings that TaskQueues have shown for canvases without a Workflow. */
   readonly noted: Set<string>;
-  /** Whether the queue has places for Workflows. If not, a run that is promised one begins without it. Default true. */
-  readonly hasPlaces?: boolean;
+  /**
+   * The queue's `places` for Workflows are counted down. Without one, a run that is promised a Workflow begins before it
+   * has that. While the engine is full, only small runs begin.
+   */
+  readonly left: { places: number; readonly isEngineFull: boolean };
 }
 
 /** A message of this length may take long to read, so everything else that the operator does gets its turn before. */
@@ -52,33 +59,49 @@ const longestWhy = 900;
 export async function takeCanvases(
   queue: TaskQueue,
   waiting: readonly WaitingMessage[],
-  { deps, made, noted, hasPlaces = true, ...ports }: Intake,
+  { deps, made, noted, left, ...ports }: Intake,
 ): Promise<readonly Taken[]> {
-  const readings: (CanvasReading | undefined)[] = [];
-  let largeBytes = 0;
-  for (const message of waiting) {
-    if (message.text.length > longMessage) await turnOfOthers();
-    const reading = await readInformed(message, { queue, deps, ports });
-    readings.push(reading);
-    // Room is counted before each call, and short messages may unpack to large canvases.
-    largeBytes += reading?.is === 'Workflow' ? largeBytesOf(reading.wanted) : 0;
-    if (largeBytes >= limits.sentCanvasBytes) break;
-  }
+  const readings = await readSome(waiting, { queue, deps, ports }, left.isEngineFull);
   const take = async (reading: CanvasReading | undefined, message: WaitingMessage): Promise<Taken> => {
     if (reading === undefined) return 'Waits';
     if (reading.is === 'Unreadable') return refuseUnreadable(ports, { waiting: message, error: reading.error });
     const name = `${queue.metadata.namespace}/${workflowNameOf(reading.id)}`;
-    const place = { queue, deps, noted, hasPlaces, bytes: message.text.length };
+    const place = { queue, deps, noted, left, text: message.text };
     const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await keep(reading, place);
-    if (end !== undefined) await endIdsOfMessage(message.text, end, { ports, deps });
-    if (end !== undefined) await storeEnd(reading.id, end, ports, resultExpiryIn(message.text));
-    else made.add(name);
-    if (end?.status === 'FAILURE') warnOfRefusal(reading.id, end, place);
+    if (end === 'NoRoom') return end;
+    if (end === undefined) made.add(name);
+    else await tellEnd(reading.id, end, place, ports);
     await message.remove();
     made.delete(name);
     return end === undefined ? 'Workflow' : 'Ended';
   };
   return Promise.all(waiting.map((message, at) => take(readings[at], message)));
+}
+
+async function tellEnd(id: string, end: CanvasEnd, place: StorePlace, ports: CanvasPorts): Promise<void> {
+  await endIdsOfMessage(place.text, end, { ports, deps: place.deps });
+  await storeEnd(id, end, ports, resultExpiryIn(place.text));
+  if (end.status === 'FAILURE') warnOfRefusal(id, end, place);
+}
+
+/** Reads the first messages, as many as may be taken together. */
+async function readSome(
+  waiting: readonly WaitingMessage[],
+  place: Parameters<typeof readInformed>[1],
+  isEngineFull: boolean,
+): Promise<readonly (CanvasReading | undefined)[]> {
+  const readings: (CanvasReading | undefined)[] = [];
+  let largeBytes = 0;
+  for (const message of waiting) {
+    if (message.text.length > longMessage) await turnOfOthers();
+    const reading = await readInformed(message, place);
+    readings.push(reading);
+    if (reading?.is !== 'Workflow') continue;
+    // Room is counted before each call, and short messages may unpack to large canvases.
+    largeBytes += largeBytesOf(reading.wanted);
+    if (largeBytes >= limits.sentCanvasBytes || (isEngineFull && reading.small === undefined)) break;
+  }
+  return readings;
 }
 
 type Wanted = Extract<CanvasReading, { is: 'Workflow' }>;
@@ -88,29 +111,48 @@ interface Place {
   readonly deps: ControllerDeps;
 }
 
-type StorePlace = Place & Required<Pick<Intake, 'noted' | 'hasPlaces'>> & { readonly bytes: number };
+type StorePlace = Place & Pick<Intake, 'noted' | 'left'> & { readonly text: string };
 
-/** Resolves to the end of the canvas if it can have no run. */
-async function keep(reading: Wanted, place: StorePlace): Promise<CanvasEnd | undefined> {
+/** Undefined if the run is stored, and the end of the canvas if it can have none. */
+type Kept = CanvasEnd | 'NoRoom' | undefined;
+
+async function keep(reading: Wanted, place: StorePlace): Promise<Kept> {
   if (place.deps.objectless.has(keyOf(reading.wanted))) return undefined;
   return reading.call === undefined ? store(reading, place) : storeFromTemplate(reading, reading.call, place);
 }
 
 /** Stores the run in Redis or as an object. */
-async function store(reading: Wanted, place: StorePlace): Promise<CanvasEnd | undefined> {
-  const { queue, deps, hasPlaces, bytes } = place;
+async function store(read: Wanted, place: StorePlace): Promise<Kept> {
+  const { queue, deps, left, text } = place;
+  const isPromised = isPromisedWorkflow(read, queue);
+  const isWanted = isPromised && takePlace(left);
+  const reading = markedIfInner(read, isWanted, place);
   const { wanted, notes, apart, small } = reading;
-  const isPromised = isPromisedWorkflow(reading, queue);
-  const isWanted = isPromised && hasPlaces;
   // A message may be read again when the run that began without a Workflow has ended.
   if (isWanted && apart === undefined)
     return (await deps.objectless.knows(queue, wanted.metadata.name)) ? undefined : create(reading, place);
-  const [key, { workflows }] = [keyOf(wanted), deps.reflectors];
-  if (workflows.get(key) !== undefined || workflows.expected.list().some((each) => keyOf(each) === key))
-    return takenName(reading.id, place);
-  await deps.objectless.add(queue, { wanted, notes, apart, bytes, small, isWanted, isOwed: isPromised && !hasPlaces });
+  if (hasWorkflow(keyOf(wanted), deps)) return takenName(reading.id, place);
+  const run = { wanted, notes, apart, bytes: text.length, small, isWanted, isOwed: isPromised && !isWanted };
+  if (!(await deps.objectless.add(queue, { ...run, mustBeSmall: left.isEngineFull }))) return 'NoRoom';
   if (!isWanted) warnOnce(notes, place);
   return undefined;
+}
+
+function takePlace(left: Intake['left']): boolean {
+  if (left.places <= 0) return false;
+  left.places -= 1;
+  return true;
+}
+
+function hasWorkflow(key: string, { reflectors: { workflows } }: ControllerDeps): boolean {
+  return workflows.get(key) !== undefined || workflows.expected.list().some((each) => keyOf(each) === key);
+}
+
+/** Only the engine's runs wait for memory, so the senders of small ones are not looked up. */
+function markedIfInner(reading: Wanted, isWanted: boolean, { queue, deps, text }: StorePlace): Wanted {
+  const isPlain = reading.small !== undefined && !isWanted;
+  if (isPlain || sendingRunsOf(text, queue.metadata.namespace, deps).length === 0) return reading;
+  return { ...reading, wanted: asInner(reading.wanted) };
 }
 
 function isPromisedWorkflow({ call, isTooLarge = false }: Wanted, { spec }: TaskQueue): boolean {
@@ -118,11 +160,7 @@ function isPromisedWorkflow({ call, isTooLarge = false }: Wanted, { spec }: Task
 }
 
 /** An earlier pass may have made it, from a template that has changed since. */
-async function storeFromTemplate(
-  reading: Wanted,
-  call: TemplateCall,
-  place: StorePlace,
-): Promise<CanvasEnd | undefined> {
+async function storeFromTemplate(reading: Wanted, call: TemplateCall, place: StorePlace): Promise<Kept> {
   const { queue, deps } = place;
   const wanted = await withTemplate(reading.wanted, call, deps);
   if ('metadata' in wanted) return store({ ...reading, wanted }, place);

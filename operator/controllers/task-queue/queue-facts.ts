@@ -24,10 +24,13 @@ export function messagesKeptOf(
   return facts === undefined ? undefined : judge({ state: 'Known', facts });
 }
 
-/** The conditions in the queue's status, without MessagesKept if its broker is now one that never drops messages. */
-export function withoutOutdated({ status }: TaskQueue, state: ConnectionState): readonly Condition[] {
-  const isOutdated = state.state === 'Ready' && !state.connection.broker.traits.mayDropWaiting;
-  return (status?.conditions ?? []).filter(({ type }) => !isOutdated || type !== 'MessagesKept');
+/** The conditions in the queue's status, without those that its broker or its spec no longer has. */
+export function withoutOutdated({ spec, status }: TaskQueue, state: ConnectionState): readonly Condition[] {
+  const isOutdated: Readonly<Record<string, boolean>> = {
+    MessagesKept: state.state === 'Ready' && !state.connection.broker.traits.mayDropWaiting,
+    TakesCanvases: spec.canvases === undefined,
+  };
+  return (status?.conditions ?? []).filter(({ type }) => isOutdated[type] !== true);
 }
 
 /** How many messages of a queue are with workers that Redis has no record of. */

@@ -4,6 +4,7 @@ import { rateText } from '#core/traffic/queue-flow.ts';
 import { secondsTime } from '../../conditions/condition-list.ts';
 import { type DepthReading, inFlightOf } from '../../depths/depth-reading.ts';
 import type { ShownFlow } from '../../depths/queue-flows.ts';
+import type { CanvasHold } from '../../observed/canvas-holds.ts';
 
 type Counted = Omit<TaskQueueStatus, 'observedGeneration' | 'conditions' | 'queueName' | 'connection' | 'movedFrom'>;
 
@@ -11,6 +12,7 @@ export interface QueueSeen {
   readonly reading: DepthReading | undefined;
   /** Messages at workers that Redis has no record of. */
   readonly elsewhere: number;
+  readonly hold?: CanvasHold | undefined;
   readonly flow: ShownFlow;
   /** Milliseconds since 1970. */
   readonly nowMs: number;
@@ -18,7 +20,8 @@ export interface QueueSeen {
 
 /** The numbers in the status of a queue. Unknown ones are left out, never shown as zero. */
 export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSeen): Counted {
-  const { reading, elsewhere, flow, nowMs } = seen;
+  const { reading, flow, nowMs } = seen;
+  const { handedOut, elsewhere } = outOfQueue(seen);
   const waiting = reading?.waiting.get(queueName);
   const held = reading?.held.get(queueName);
   if (reading === undefined || waiting === undefined || held === undefined) return {};
@@ -31,7 +34,13 @@ export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSee
   });
   // The operator takes canvases itself, and does not count them.
   const isCounted = spec.canvases === undefined && elsewhere === 0;
-  return { waiting, held, ...others, ...(isCounted ? movingOf(flow, nowMs) : {}) };
+  return { waiting: waiting + handedOut, held, ...others, ...(isCounted ? movingOf(flow, nowMs) : {}) };
+}
+
+/** Canvases that RabbitMQ has handed to the operator still wait. */
+function outOfQueue({ hold, elsewhere }: QueueSeen): { readonly handedOut: number; readonly elsewhere: number } {
+  const handedOut = hold?.handedOut ?? 0;
+  return { handedOut, elsewhere: Math.max(0, elsewhere - handedOut) };
 }
 
 /** The tasks for which Workflows keep a timer, and the messages in the schedule. */

@@ -3,7 +3,9 @@ import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { findRouteConflict } from '#core/routing/route-conflicts.ts';
 import { leftBehindText } from '#core/why/left-behind.ts';
 import { conditionOf } from '#core/why/why.ts';
+import { keyOf } from '#io/kube/object.ts';
 import { buildConditions, secondsTime } from '../../conditions/condition-list.ts';
+import { judgeTakesCanvases } from '../../conditions/takes-canvases.ts';
 import { judgeTaskQueueReady, type TaskQueueFacts } from '../../conditions/task-queue-ready.ts';
 import { type ConnectionFailure, type ConnectionState, failureOf } from '../../connections/connection-state.ts';
 import type { Requeue } from '../../control/controller.ts';
@@ -95,7 +97,16 @@ function statusOf(
   });
   const queueName = wireNameOf(queue);
   const judgedAt = { generation, now: secondsTime(nowMs()) };
-  const verdicts = [verdict, messagesKeptOf(queue, state, facts)].filter((each) => each !== undefined);
+  const hold = deps.canvasHolds.get(keyOf(queue));
+  const numbers = numbersOf(queue, queueName, {
+    reading: depths.get(ref),
+    elsewhere: countElsewhere(facts, queueName),
+    hold,
+    flow: flows.get(ref, queueName),
+    nowMs: nowMs(),
+  });
+  const takes = judgeTakesCanvases(queue.spec, hold, numbers.waiting);
+  const verdicts = [verdict, messagesKeptOf(queue, state, facts), takes].filter((each) => each !== undefined);
   const conditions = buildConditions(withoutOutdated(queue, state), verdicts, judgedAt);
   return {
     observedGeneration: generation,
@@ -103,12 +114,7 @@ function statusOf(
     connection: ref.name,
     ...(movedFrom.length === 0 ? {} : { movedFrom: [...movedFrom] }),
     ...(conditions.length === 0 ? {} : { conditions: [...conditions] }),
-    ...numbersOf(queue, queueName, {
-      reading: depths.get(ref),
-      elsewhere: countElsewhere(facts, queueName),
-      flow: flows.get(ref, queueName),
-      nowMs: nowMs(),
-    }),
+    ...numbers,
   };
 }
 

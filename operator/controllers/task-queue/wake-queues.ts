@@ -23,6 +23,7 @@ export function wakeQueues(
   }, deps.timers);
   return [
     () => groups.close(),
+    deps.canvasHolds.subscribe((key) => running.enqueue(key)),
     brokerFacts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     valueStoreTroubles.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     reflectors.taskQueues.subscribe(({ key, object, previous }) => {

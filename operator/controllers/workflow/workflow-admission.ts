@@ -6,7 +6,7 @@ import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { usualCopyBytes, weightOf } from '#core/workflow/admission/workflow-weight.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
-import { largeBytesOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
+import { isInner, largeBytesOf, sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { Wait } from './workflow-home.ts';
 import { isLive } from './workflow-settings.ts';
@@ -132,10 +132,11 @@ export class WorkflowAdmission {
 
 /**
  * Two kinds do not stand behind the Workflows of their namespace: cancelled ones, which only have their handlers to run,
- * and canvases, for which the task that sent them may wait.
+ * and canvases, for which the task that sent them may wait. For that reason inner canvases do not stand behind the others.
  */
 function lineOf(workflow: Workflow): string {
   const { namespace } = workflow.metadata;
   if ((workflow.spec as Partial<WorkflowSpec> | undefined)?.cancel === true) return `${namespace}/cancelled`;
-  return sentCanvasOf(workflow) === undefined ? namespace : `${namespace}/sent`;
+  if (sentCanvasOf(workflow) === undefined) return namespace;
+  return `${namespace}/${isInner(workflow) ? 'inner' : 'sent'}`;
 }

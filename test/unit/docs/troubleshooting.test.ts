@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import * as reasons from '#core/resources/reasons.ts';
+import { takesCanvasesReasons } from '#core/resources/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
 import { lostWith } from '#core/workflow/decide/observe-meta.ts';
 
@@ -23,6 +24,7 @@ describe('the troubleshooting page', () => {
     { title: '## A CronWorkflow: why', table: skipReasons },
     { title: '## A TaskQueue', table: reasons.taskQueueReasons },
     { title: 'Condition `MessagesKept`', table: reasons.messagesKeptReasons },
+    { title: 'Condition `TakesCanvases`', table: takesCanvasesReasons },
     { title: 'Events of a TaskQueue', table: reasons.taskQueueEventReasons },
     { title: 'Condition `Ready`:', table: reasons.workerPoolReadyReasons },
     { title: 'Condition `ScalingLimited`:', table: reasons.scalingLimitedReasons },

@@ -45,7 +45,7 @@ async function operate(store: MemoryObjectlessStore): Promise<ObjectlessRuns> {
   return runs;
 }
 
-function add(runs: ObjectlessRuns, name: string): Promise<void> {
+function add(runs: ObjectlessRuns, name: string): Promise<boolean> {
   const wanted = { metadata: { namespace: 'shop', name }, spec: { task: 'a', ttlAfterFinished: '1h' } };
   return runs.add(queueIn('shop'), { wanted, notes: [] });
 }

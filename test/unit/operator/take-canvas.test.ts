@@ -3,6 +3,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import type { WaitingMessage } from '#io/brokers/canvas-broker.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { CanvasLoads } from '#operator/controllers/canvas/canvas-loads.ts';
+import { roomOf } from '#operator/controllers/canvas/canvas-room.ts';
 import { largeBytesOf } from '#operator/controllers/canvas/canvas-workflow.ts';
 import { readCanvas, type CanvasReading } from '#operator/controllers/canvas/read-canvas.ts';
 import { takeCanvases, type Intake } from '#operator/controllers/canvas/take-canvas.ts';
@@ -20,12 +21,18 @@ async function taking(readings: readonly CanvasReading[]) {
     events: { recordEvent: (event: object) => events.push(event) },
     log: { warn: (fields: object) => logged.push(fields) },
     nowMs: () => 0,
-    objectless: noObjectlessRuns(),
+    objectless: { has: () => false, knows: () => Promise.resolve(false) },
     reflectors: { workflows: { expected: { add: () => undefined } } },
     client: { call: () => Promise.resolve('{"metadata": {}}') },
   };
   const intake = {
-    ...{ deps, made: new Set(), noted: new Set(), results: new MemoryResultStore() },
+    ...{
+      deps,
+      left: { places: 100, isEngineFull: false },
+      made: new Set(),
+      noted: new Set(),
+      results: new MemoryResultStore(),
+    },
     reader: { forget: () => undefined },
     taskOptions: { readWith: () => Promise.resolve({ reading: { reading: left.shift(), undeclared: [] } }) },
   } as unknown as Intake;
@@ -65,9 +72,9 @@ test('only a few large canvases are taken at once', async () => {
 });
 
 test.each([
-  { count: 2, room: 98 },
-  { count: 3, room: 0 },
-])('$count live canvases of 45 MiB leave room for $room', async ({ count, room }) => {
+  { count: 2, room: { bound: undefined, places: 98 } },
+  { count: 3, room: { bound: 'TooManyBytes', places: 0, engineRuns: 0, runs: Infinity } },
+])('$count live canvases of 45 MiB leave $room.places places', async ({ count, room }) => {
   const all = Array.from({ length: count }, () => sized(45 * mib));
   const workflows = {
     list: () => all,
@@ -75,5 +82,10 @@ test.each([
     listAfresh: () => Promise.resolve([]),
     expected: { list: () => [] },
   };
-  expect(await new CanvasLoads({ reflectors: { workflows } } as unknown as ControllerDeps).roomIn(queue)).toBe(room);
+  const deps = {
+    reflectors: { workflows },
+    objectless: noObjectlessRuns(),
+    term: AbortSignal.abort(),
+  } as unknown as ControllerDeps;
+  expect(roomOf(queue, await new CanvasLoads(deps).of(queue), 'Any')).toMatchObject(room);
 });

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow.ts';
+import { asInner, buildWorkflow } from '#operator/controllers/canvas/canvas-workflow.ts';
 import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admission.ts';
 import { plannedWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { CountingCopy } from '../../support/object-copies.ts';
+import { canvasFacts } from '../../support/sent-canvas.ts';
 import { noObjectlessRuns } from '../../support/no-objectless-runs.ts';
 
 const workflow = (name: string, status: object = {}, resourceVersion = '1') =>
@@ -70,4 +72,21 @@ test('a Workflow that waits needs no new plan until it changes or is admitted', 
   workflows.remove(workflow('first'));
   admission.release('a/first');
   expect(admission.waitingOutlineOf(next)).toBeUndefined();
+});
+
+test('a canvas that a task has sent begins although other canvases have all the room', () => {
+  const { workflows, admission } = fullOperator();
+  const reasonOf = (id: string, isInner: boolean): string | undefined => {
+    const built = buildWorkflow(
+      { id, headers: new Map(), ignoreResult: false },
+      { spec: {}, bytes: 0 },
+      canvasFacts.queue,
+    );
+    const { metadata } = isInner ? asInner(built) : built;
+    const canvas = { ...built, metadata: { ...metadata, uid: id, resourceVersion: '1' } } as Workflow;
+    workflows.put(canvas);
+    return admission.waitOf(canvas, small, { has: () => false })?.reason;
+  };
+  expect([reasonOf('outer', false), reasonOf('other', false)]).toEqual([undefined, 'OperatorFull']);
+  expect(reasonOf('inner', true)).toBeUndefined();
 });

@@ -351,7 +351,7 @@ spec:
                   type: object
                   properties:
                     maxRunning:
-                      description: How many of these Workflows may run at the same time. Further messages wait in the queue. Workflows that only wait for a countdown or an eta do not count. The default is 100, or 1000 with workflowAfter.
+                      description: How many of these canvases may run at the same time. Further messages wait in the queue. A run lends its place to one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do not count. Without this field canvases begin at once, and at most 100 live ones have a Workflow, or 1000 with workflowAfter. The others get theirs later.
                       type: integer
                       minimum: 1
                       maximum: 10000
@@ -374,7 +374,7 @@ spec:
                           message: is no duration; write 90s, 10m or 1h30m
                       nullable: true
                     workflowAfter:
-                      description: With this field a run lives in Redis alone. It gets its Workflow when its tasks have run for this long, such as 10s, when it fails, or when it is asked for. Time in a queue does not count. Without this field, each canvas gets its Workflow at once.
+                      description: With this field a run lives in Redis alone. It gets its Workflow when its tasks have run for this long, such as 10s, when it fails, or when it is asked for. Time in a queue does not count. Without this field, each canvas gets a Workflow.
                       type: string
                       minLength: 2
                       maxLength: 32
@@ -401,7 +401,7 @@ spec:
                   minimum: 0
                   format: int64
                 conditions:
-                  description: 'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them.'
+                  description: 'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them. TakesCanvases, only with canvases: no bound holds a canvas back.'
                   maxItems: 16
                   type: array
                   items:

@@ -1,0 +1,16 @@
+import { limits } from '../base/limits.ts';
+import { patchCommand } from './commands.ts';
+import { listQueues } from './why-routing.ts';
+import { conditionOf, type Cause, type QueueSeen } from './why.ts';
+
+/** The bound that holds back the canvases of a queue, if one does. */
+export function canvasBound(queue: QueueSeen): Cause | undefined {
+  const { metadata, spec } = queue;
+  const { status, reason, message } = conditionOf(queue, 'TakesCanvases') ?? {};
+  if (status !== 'False' || reason === 'Paused') return undefined;
+  const sentence = `TaskQueue ${metadata.name} holds canvases back: ${message}`;
+  if (reason !== 'MaxRunning') return { cause: 'CanvasQueueFull', sentence, command: listQueues(metadata.namespace) };
+  const doubled = 2 * (spec.canvases?.maxRunning ?? Infinity);
+  const maxRunning = doubled > limits.runningCanvases ? null : doubled;
+  return { cause: 'MaxRunning', sentence, command: patchCommand('taskqueues', metadata, { canvases: { maxRunning } }) };
+}

@@ -1,0 +1,114 @@
+import type { HandedOut, SearchOrder } from '../canvas-broker.ts';
+import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
+
+const PAGE = 16;
+const LONG_TEXT = 256 * 1024;
+/** RabbitMQ closes a channel that holds a message for longer than `consumer_timeout`, by default half an hour. */
+const HOLD_MS = 25 * 60_000;
+/** A quorum queue drops a message that comes back too often. A TaskQueue warns of a limit below 10. */
+const MOST_RETURNS = 3;
+
+export interface HeldPage {
+  readonly deliveries: readonly AmqpDelivery[];
+  readonly isAnew: boolean;
+  readonly isWorn: boolean;
+}
+
+/**
+ * The messages of one queue for canvases that were read and not removed yet. RabbitMQ cannot show a message without
+ * handing it out, so they are held without an acknowledgement. They go back only with their channel, and are never sent anew.
+ */
+export class HeldCanvases {
+  readonly #transport: Pick<AmqpTransport, 'feed'>;
+  readonly #queue: string;
+  readonly #nowMs: () => number;
+  #feed: AmqpFeed | undefined;
+  /** With the time at which each was taken, in that order. */
+  readonly #held = new Map<AmqpDelivery, number>();
+  #unsearched = new Set<AmqpDelivery>();
+  #bytes = 0;
+  #isAnew = false;
+  #holdsWorn = false;
+  /** Whether no message may be taken only to be looked at, until the queue has moved. */
+  #isWorn = false;
+
+  constructor(transport: Pick<AmqpTransport, 'feed'>, queue: string, nowMs = (): number => performance.now()) {
+    [this.#transport, this.#queue, this.#nowMs] = [transport, queue, nowMs];
+  }
+
+  get handedOut(): HandedOut {
+    return { count: this.#held.size, bytes: this.#bytes };
+  }
+
+  /** The most urgent, of these the oldest. */
+  async oldest(most: number): Promise<readonly AmqpDelivery[]> {
+    await this.#dropStale();
+    await this.#take(most - this.#held.size);
+    return [...this.#held.keys()].sort((one, other) => (other.priority ?? 0) - (one.priority ?? 0)).slice(0, most);
+  }
+
+  async search({ fromStart, readsOn }: SearchOrder): Promise<HeldPage> {
+    await this.#dropStale();
+    if (fromStart) [this.#unsearched, this.#isAnew] = [new Set(this.#held.keys()), true];
+    if (readsOn && this.#unsearched.size === 0 && !this.#isWorn) await this.#take(this.#pageSize());
+    await this.#spareWorn();
+    const deliveries: AmqpDelivery[] = [];
+    for (const each of this.#unsearched) if (deliveries.push(each) === PAGE) break;
+    for (const each of deliveries) this.#unsearched.delete(each);
+    const isAnew = this.#isAnew;
+    this.#isAnew = false;
+    return { deliveries, isAnew, isWorn: this.#isWorn };
+  }
+
+  remove(delivery: AmqpDelivery): void {
+    if (!this.#held.delete(delivery)) return;
+    this.#unsearched.delete(delivery);
+    this.#bytes -= weightOf(delivery);
+    this.#isWorn = false;
+    this.#holdsWorn &&= this.#held.size > 0;
+    this.#feed?.release([delivery], 'Done');
+  }
+
+  /** RabbitMQ puts all that is held back into its queue. */
+  async letGo(): Promise<void> {
+    const feed = this.#feed;
+    this.#held.clear();
+    this.#unsearched.clear();
+    [this.#feed, this.#bytes, this.#isAnew, this.#holdsWorn] = [undefined, 0, true, false];
+    await feed?.close();
+  }
+
+  /** The size of the messages so far is the best guess for the next ones. */
+  #pageSize(): number {
+    return this.#held.size === 0 || this.#bytes / this.#held.size > LONG_TEXT ? 1 : PAGE;
+  }
+
+  async #spareWorn(): Promise<void> {
+    if (!this.#holdsWorn) return;
+    await this.letGo();
+    this.#isWorn = true;
+  }
+
+  async #dropStale(): Promise<void> {
+    const [first] = this.#held;
+    if (first === undefined) return;
+    if (this.#feed?.has(first[0]) !== true || this.#nowMs() - first[1] > HOLD_MS) await this.letGo();
+  }
+
+  async #take(count: number): Promise<void> {
+    if (count <= 0) return;
+    const feed = (this.#feed ??= this.#transport.feed([this.#queue]));
+    const deliveries = await feed.take(count);
+    for (const delivery of feed === this.#feed ? deliveries : []) {
+      this.#held.set(delivery, this.#nowMs());
+      this.#unsearched.add(delivery);
+      this.#holdsWorn ||= (delivery.returns ?? 0) >= MOST_RETURNS;
+      this.#bytes += weightOf(delivery);
+    }
+  }
+}
+
+/** The text, the bytes that it was made from, and their objects. */
+function weightOf({ text }: AmqpDelivery): number {
+  return 2 * text.length + 2_000;
+}

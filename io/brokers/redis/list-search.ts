@@ -1,0 +1,55 @@
+import type { Redis } from 'ioredis';
+import { limits } from '#core/base/limits.ts';
+import { redisScript } from '../../redis/redis-script.ts';
+import { MOST_CANVASES } from '../canvas-broker.ts';
+import { searchListLua } from '../lua-scripts.ts';
+import { answered } from './answered.ts';
+
+const searchList = redisScript(searchListLua);
+const PAGE_BYTES = 1024 * 1024;
+/** The newest messages are the ones that are taken out, so earlier marks are kept to go on from. */
+const MOST_MARKS = 1_000;
+
+export interface Marked {
+  /** Empty if it is too long. */
+  readonly text: string;
+  readonly mark: string;
+}
+
+/** Reads each message of a list once, the oldest first, and notices when somebody else has taken one of those out. */
+export class ListSearch {
+  readonly #client: Redis;
+  readonly #list: string;
+  /** How many of the oldest messages were read, and the hashes of the last of them. */
+  #passed = 0;
+  #marks: string[] = [];
+  #most = 1;
+
+  constructor(client: Redis, list: string) {
+    [this.#client, this.#list] = [client, list];
+  }
+
+  /** The next messages, unless `readsOn` is false. Undefined if the search has lost its place. Throws `BrokerUnavailable`. */
+  async next(readsOn: boolean): Promise<readonly Marked[] | undefined> {
+    const args = [this.#passed, this.#marks.at(-1) ?? '', readsOn ? this.#most : 0, PAGE_BYTES, limits.fetchedBytes];
+    const answer = (await answered(searchList.run(this.#client, [this.#list], args))) as readonly string[] | null;
+    if (answer === null) return undefined;
+    const found = Array.from({ length: answer.length / 2 }, (_, at) => ({
+      text: answer[2 * at] ?? '',
+      mark: answer[2 * at + 1] ?? '',
+    }));
+    this.#passed += found.length;
+    this.#marks = [...this.#marks, ...found.map(({ mark }) => mark)].slice(-MOST_MARKS);
+    // Redis copies all that is asked for, so long messages come in short pages.
+    this.#most = Math.min(MOST_CANVASES, Math.max(1, 2 * found.length));
+    return found;
+  }
+
+  /** Call it when a message was taken out: one that was found, or without `mark` the oldest. */
+  noteRemoved(mark?: string): void {
+    this.#passed = Math.max(0, this.#passed - 1);
+    const at = mark === undefined ? -1 : this.#marks.lastIndexOf(mark);
+    if (at >= 0) this.#marks.splice(at, 1);
+    if (this.#marks.length > this.#passed) this.#marks.shift();
+  }
+}

@@ -1,0 +1,16 @@
+-- Reads on in a list, from its oldest element to its newest. KEYS: the list. ARGV: how many of the oldest were read before,
+-- the SHA-1 of the last of those, the most texts, the most bytes, the longest text. Returns false if that element has moved.
+-- Otherwise returns text and SHA-1 of each further element, of as many as fit but at least one. A text that is too long is empty.
+local passed = tonumber(ARGV[1])
+local left = redis.call('LLEN', KEYS[1]) - passed
+if left < 0 or (passed > 0 and redis.sha1hex(redis.call('LINDEX', KEYS[1], left)) ~= ARGV[2]) then return false end
+local count, found, bytes = math.min(left, tonumber(ARGV[3])), {}, 0
+if count == 0 then return found end
+local texts = redis.call('LRANGE', KEYS[1], left - count, left - 1)
+for at = #texts, 1, -1 do
+  bytes = bytes + #texts[at]
+  if #found > 0 and bytes > tonumber(ARGV[4]) then break end
+  found[#found + 1] = #texts[at] <= tonumber(ARGV[5]) and texts[at] or ''
+  found[#found + 1] = redis.sha1hex(texts[at])
+end
+return found

@@ -1,0 +1,156 @@
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import { MOST_CANVASES, type CanvasBroker, type FoundMessage, type HandedOut } from '#io/brokers/canvas-broker.ts';
+import { messageId } from '#io/brokers/message-text.ts';
+import { keyOf } from '#io/kube/object.ts';
+import { isRunning } from '../../objectless/object-places.ts';
+import { wireNameOf } from '../../observed/routed-queue.ts';
+import type { ControllerDeps } from '../controller-deps.ts';
+import { workflowNameOf } from './canvas-workflow.ts';
+import { LentPlaces } from './lent-places.ts';
+import { sendingRunsOf } from './sending-runs.ts';
+
+/** All searches together take at most a fifth of the operator's time. */
+const restFactor = 4;
+const longestRestMs = 10_000;
+/** The part of the operator's memory that all searches together may keep. */
+const memoryShare = 1 / 16;
+
+type Deps = Pick<ControllerDeps, 'engines' | 'objectless' | 'reflectors' | 'timers' | 'config'>;
+
+interface Inner {
+  readonly message: FoundMessage;
+  /** The names of the runs whose place it may have. */
+  readonly lenders: readonly string[];
+}
+
+/** Finds, among the messages that a full queue holds back, the canvases that tasks of its own runs have sent. */
+export class InnerCanvases {
+  readonly canvases: CanvasBroker;
+  readonly wireName: string;
+  readonly #deps: Deps;
+  readonly #all: ReadonlyMap<string, InnerCanvases>;
+  /** By their text, the oldest first. */
+  readonly #found = new Map<string, Inner>();
+  readonly #lent = new LentPlaces();
+  #foundBytes = 0;
+  #dueMs = 0;
+  /** Whether messages were judged while some runs were not known. */
+  #wasUnsure = false;
+  #hasSkipped = false;
+  #state: 'More' | 'Done' | 'Stopped' | 'Worn' = 'Done';
+
+  /** `all`: the searches of all queues, which share time and memory. */
+  constructor(queue: TaskQueue, canvases: CanvasBroker, deps: Deps, all: ReadonlyMap<string, InnerCanvases>) {
+    [this.canvases, this.wireName, this.#deps, this.#all] = [canvases, wireNameOf(queue), deps, all];
+  }
+
+  get isUnsearched(): boolean {
+    return this.#hasSkipped || this.#state === 'Stopped' || this.isWorn;
+  }
+
+  /** Whether the broker may drop a message that is looked at again and again. */
+  get isWorn(): boolean {
+    return this.#state === 'Worn';
+  }
+
+  get handedOut(): HandedOut {
+    return this.canvases.handedOut?.(this.wireName) ?? { count: 0, bytes: 0 };
+  }
+
+  /** When to search on. Undefined if there is nothing more to read now. */
+  get restMs(): number | undefined {
+    return this.#state === 'More' ? Math.max(0, this.#dueMs - this.#deps.timers.nowMs()) : undefined;
+  }
+
+  /** Searches a little further, and returns up to `most` canvases for which a place is lent. */
+  async next(queue: TaskQueue, most: number): Promise<readonly FoundMessage[]> {
+    if (this.#deps.timers.nowMs() < this.#dueMs) return [];
+    await this.#search(queue);
+    if (this.#found.size === 0) return [];
+    const isGoing = runningIn(queue.metadata.namespace, this.#deps);
+    this.#lent.collect(isGoing);
+    const chosen: FoundMessage[] = [];
+    for (const [text, { message, lenders }] of this.#found) {
+      if (chosen.length >= Math.min(most, MOST_CANVASES)) break;
+      const going = lenders.filter(isGoing);
+      const lender = going.find((name) => this.#lent.isFree(name));
+      if (going.length === 0) this.forget(text);
+      if (lender === undefined) continue;
+      this.#lent.lend(lender, workflowNameOf(messageId(text) ?? ''));
+      chosen.push(message);
+    }
+    return chosen;
+  }
+
+  /** Call it for each message that has left the queue. */
+  forget(text: string): void {
+    if (this.#found.size > 0 && this.#found.delete(text)) this.#foundBytes -= text.length;
+  }
+
+  noteEmpty(): void {
+    this.#clear();
+    this.#state = 'Done';
+  }
+
+  close(): void {
+    this.canvases.letGo?.(this.wireName);
+  }
+
+  #clear(): void {
+    this.#found.clear();
+    [this.#foundBytes, this.#hasSkipped] = [0, false];
+  }
+
+  async #search(queue: TaskQueue): Promise<void> {
+    const { timers } = this.#deps;
+    const wasSure = this.#knowsAllRuns(queue);
+    const [fromStart, hasRoom] = [wasSure && this.#wasUnsure, this.#hasRoom()];
+    const page = await this.canvases.search?.(this.wireName, { fromStart, readsOn: hasRoom });
+    if (page === undefined) return;
+    const beganMs = timers.nowMs();
+    if (page.isAnew) this.#clear();
+    for (const message of page.messages) this.#judge(message, queue);
+    if (fromStart) this.#wasUnsure = false;
+    if (page.messages.length > 0 && !(wasSure && this.#knowsAllRuns(queue))) this.#wasUnsure = true;
+    this.#state = stateAfter(page.messages.length > 0, hasRoom, page.isWorn === true);
+    const busy = [...this.#all.values()].filter((each) => each.#state === 'More').length;
+    this.#dueMs = timers.nowMs() + Math.min(longestRestMs, (timers.nowMs() - beganMs) * restFactor * busy);
+  }
+
+  #judge(message: FoundMessage, { metadata: { namespace, name } }: TaskQueue): void {
+    const { text } = message;
+    if (text === '') this.#hasSkipped = true;
+    const own = sendingRunsOf(text, namespace, this.#deps).filter(({ queue }) => queue === name);
+    if (own.length === 0) return;
+    this.forget(text);
+    this.#found.set(text, { message, lenders: own.map((run) => run.name) });
+    this.#foundBytes += text.length;
+  }
+
+  #knowsAllRuns({ metadata: { namespace }, spec }: TaskQueue): boolean {
+    const ref = { namespace, name: spec.connection };
+    return this.#deps.objectless.isLoaded(ref) && this.#deps.engines.held(ref) !== undefined;
+  }
+
+  /** A search keeps no more than all others may still have together. */
+  #hasRoom(): boolean {
+    const bytesOf = (each: InnerCanvases): number => Math.max(each.#foundBytes, each.handedOut.bytes);
+    const used = [...this.#all.values()].reduce((sum, each) => sum + bytesOf(each), 0);
+    return bytesOf(this) < this.#deps.config.memoryBytes * memoryShare - used;
+  }
+}
+
+function stateAfter(hasRead: boolean, hasRoom: boolean, isWorn: boolean): 'More' | 'Done' | 'Stopped' | 'Worn' {
+  if (isWorn) return 'Worn';
+  if (hasRead) return 'More';
+  return hasRoom ? 'Done' : 'Stopped';
+}
+
+function runningIn(namespace: string, { objectless, reflectors }: Deps): (name: string) => boolean {
+  const expected = new Set(reflectors.workflows.expected.list().map(keyOf));
+  return (name) => {
+    const key = `${namespace}/${name}`;
+    const workflow = objectless.workflowAt(key);
+    return workflow === undefined ? expected.has(key) || objectless.runsSmall(key) : isRunning(workflow);
+  };
+}

@@ -1,0 +1,42 @@
+import { decodeTaskId } from '#core/base/task-id.ts';
+import { runUidOf } from '#core/resources/run-uid.ts';
+import type { RunDriver } from '../../runs/driver/run-driver.ts';
+import type { ControllerDeps } from '../controller-deps.ts';
+import { sentCanvasOf } from './canvas-workflow.ts';
+import { sendersOfMessage } from './read-canvas.ts';
+
+type Deps = Pick<ControllerDeps, 'engines' | 'objectless'>;
+
+export interface SendingRun {
+  readonly name: string;
+  /** The TaskQueue in which its canvas came. Undefined for a written Workflow. */
+  readonly queue: string | undefined;
+}
+
+/** The live runs of a namespace whose tasks may have sent this message, themselves or through others. */
+export function sendingRunsOf(text: string, namespace: string, deps: Deps): readonly SendingRun[] {
+  return sendersOfMessage(text).flatMap((id) => runOfTask(id, namespace, deps) ?? []);
+}
+
+function runOfTask(id: string, namespace: string, { engines, objectless }: Deps): SendingRun | undefined {
+  for (const engine of engines.engines()) {
+    const run48 = decodeTaskId(engine.host.givenIds.encodedIdOf(id) ?? id)?.run48;
+    if (run48 === undefined) continue;
+    const small = objectless.smallOrPassed(run48, namespace);
+    if (small !== undefined) return { name: small.name, queue: small.tally.queue };
+    const found = runOfDriver(engine.findByRun48(run48), namespace, objectless);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** Undefined for the driver of another namespace. */
+function runOfDriver(
+  driver: RunDriver | undefined,
+  namespace: string,
+  objectless: Deps['objectless'],
+): SendingRun | undefined {
+  const workflow = driver && objectless.workflowAt(`${namespace}/${driver.run.settings.run.name}`);
+  if (workflow === undefined || runUidOf(workflow) !== driver?.run.key.uid) return undefined;
+  return { name: workflow.metadata.name, queue: sentCanvasOf(workflow)?.queue };
+}

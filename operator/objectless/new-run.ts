@@ -1,0 +1,43 @@
+import { defined } from '#core/base/defined.ts';
+import { parseDurationMs } from '#core/base/duration.ts';
+import { secondsTimeOf } from '#core/base/iso-date.ts';
+import type { Canvas } from '#core/canvas/element.ts';
+import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import type { KubeObject } from '#io/kube/object.ts';
+
+export interface NewRun {
+  /** The Workflow that the run would have. */
+  readonly wanted: KubeObject;
+  readonly notes: readonly string[];
+  /** The canvas, if it hides arguments or is too large for the Workflow. */
+  readonly apart?: string | undefined;
+  /** Whether it gets its Workflow at once. Default: if it has `apart`. */
+  readonly isWanted?: boolean;
+  /** The length of its message. Default 0. */
+  readonly bytes?: number;
+  /** Whether it was promised a Workflow for which its queue has no place now. Default false. */
+  readonly isOwed?: boolean;
+  /** The canvas, if it may be a small run. */
+  readonly small?: Canvas | undefined;
+  /** Whether the engine has no room for it. Default false. */
+  readonly mustBeSmall?: boolean;
+}
+
+export function newRunOf(
+  { wanted, notes, apart, bytes = 0, isWanted = apart !== undefined, isOwed }: NewRun,
+  { connection, canvases: { workflowAfter = '0s' } = {} }: TaskQueueSpec,
+  { uid, nowMs }: { readonly uid: string; readonly nowMs: number },
+): ObjectlessRun {
+  const { namespace = '' } = wanted.metadata;
+  const added = { namespace, uid, resourceVersion: '1', generation: 1, creationTimestamp: secondsTimeOf(nowMs) };
+  return {
+    ...(wanted as Workflow),
+    metadata: { ...(wanted as Workflow).metadata, ...added },
+    objectless: {
+      ...{ connection, notes, bytes, isWanted },
+      ...defined({ isOwed: isOwed === true || undefined, workflowAfterMs: parseDurationMs(workflowAfter) }),
+    },
+  };
+}
