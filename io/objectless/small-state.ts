@@ -5,6 +5,16 @@ import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { Slots } from '#core/workflow/state/slots.ts';
 import type { Workers } from '#core/workflow/status/whereabouts.ts';
 
+/** All that a new leader needs of a run with nothing in flight. It need not plan a hundred thousand runs that only wait. */
+export interface Waits {
+  /** What decides the route of each task that is due, or that is scheduled. */
+  readonly tasks: readonly (readonly [task: string, queue: string | null, priority: number | null, isDue: boolean])[];
+  readonly defaultQueue?: string | undefined;
+  readonly alarmAtMs?: number | undefined;
+  readonly total: number;
+  readonly done: number;
+}
+
 /** All that changes of a small run. It is always in its first round, and never cancelled. */
 export interface SmallState {
   readonly rev: number;
@@ -21,6 +31,7 @@ export interface SmallState {
   readonly reports: Reports;
   /** Redis has lost the run, and with it what was in flight. The engine has to begin a new round. */
   readonly isLost: boolean;
+  readonly waits?: Waits | undefined;
 }
 
 /** The stored form. Other versions read it: add fields, but never change their meaning. */
@@ -35,6 +46,7 @@ interface Stored {
   readonly workers?: readonly (readonly [number, { attempt: number; worker: string }])[] | undefined;
   readonly reports?: readonly (readonly [number, AttemptReport])[] | undefined;
   readonly lost?: true | undefined;
+  readonly waits?: Waits | undefined;
 }
 
 export function smallStateText(state: SmallState): string {
@@ -50,6 +62,7 @@ export function smallStateText(state: SmallState): string {
     workers: workers.size === 0 ? undefined : [...workers],
     reports: reports.size === 0 ? undefined : [...reports],
     lost: isLost || undefined,
+    waits: isLost ? undefined : state.waits,
   } satisfies Stored);
 }
 
@@ -65,6 +78,16 @@ export function parseSmallState(text: string): SmallState | undefined {
     if (plan !== planVersion || !Number.isFinite(rev + at)) return undefined;
     const maps = { kept: new Map(kept), queues: new Map(queues), workers: new Map(workers), reports: new Map(reports) };
     return { rev, begunAtMs: at, slots: new Uint8Array(Buffer.from(slots, 'hex')), outbox, isLost: !!lost, ...maps };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Undefined if the run has to be planned. */
+export function waitsIn(text: string): (Waits & { readonly begunAtMs: number }) | undefined {
+  try {
+    const { plan, at, waits } = JSON.parse(text) as Stored;
+    return plan === planVersion && waits?.tasks.every(Array.isArray) === true ? { ...waits, begunAtMs: at } : undefined;
   } catch {
     return undefined;
   }

@@ -5,7 +5,7 @@ import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { lateEta } from '#core/workflow/decide/late-eta.ts';
 import { slotBytes, slotStateAt } from '#core/workflow/state/slots.ts';
 import { keyOf } from '#io/kube/object.ts';
-import { headText, specText } from '#io/objectless/objectless-text.ts';
+import { headText, parseRun, specText } from '#io/objectless/objectless-text.ts';
 import type { SmallRecord, SmallRunStore } from '#io/objectless/small-run-store.ts';
 import { parseSmallState, smallStateText, type SmallState } from '#io/objectless/small-state.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
@@ -14,7 +14,6 @@ import { sentPlanOf } from '../controllers/workflow/workflow-plan.ts';
 import type { LiveShelf } from '../objectless/live-shelf.ts';
 import type { ObjectlessOptions } from '../objectless/objectless-options.ts';
 import type { Host } from '../runs/guest-runs.ts';
-import type { OpenParts } from './open-run.ts';
 import type { SmallOptions } from './small-options.ts';
 import { partsOf } from './small-roll.ts';
 import { SmallRoutes } from './small-routes.ts';
@@ -170,17 +169,19 @@ export class SmallConnection {
   #takeUp(record: SmallRecord, runs: SmallRuns, isLost: boolean): void {
     const { reflectors, shelf, log } = this.#options;
     const { name, uid } = record;
-    let parts: OpenParts;
-    try {
-      parts = partsOf(record);
-    } catch (error) {
-      log.warn({ workflow: name, error: errorText(error) }, 'a small run cannot be read, and is left as it is');
-      return;
-    }
+    const head = parseRun(record.head);
     if (shelf.runs.has(name)) return;
     // An old backup has the records of runs that have got their Workflows since.
-    if (reflectors.workflows.get(keyOf(parts.workflow))?.status?.runUid !== uid) runs.takeUp(record, parts, isLost);
-    else shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name })).catch(() => undefined);
+    if (head !== undefined && reflectors.workflows.get(keyOf(head))?.status?.runUid === uid) {
+      shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name })).catch(() => undefined);
+      return;
+    }
+    try {
+      if (isLost || head === undefined || !runs.takeUpWaiting(record, head))
+        runs.takeUp(record, partsOf(record), isLost);
+    } catch (error) {
+      log.warn({ workflow: name, error: errorText(error) }, 'a small run cannot be read, and is left as it is');
+    }
   }
 }
 

@@ -1,8 +1,9 @@
+import { tickMs } from '#core/workflow/state/slots.ts';
 import type { AddVerdict, SmallAnswer, SmallChange, SmallEnd } from '#io/objectless/small-run-store.ts';
-import { isSameSmallState, smallStateText } from '#io/objectless/small-state.ts';
+import { isSameSmallState, smallStateText, type Waits } from '#io/objectless/small-state.ts';
 import type { Host } from '../runs/guest-runs.ts';
 import { Alarms } from './alarms.ts';
-import type { Places } from './places.ts';
+import type { Place, Places } from './places.ts';
 import type { SmallRoll } from './small-roll.ts';
 import type { SmallRun } from './small-run.ts';
 import { SmallTurn } from './small-turn.ts';
@@ -10,9 +11,10 @@ import type { SmallWriter } from './small-writer.ts';
 
 /** So many runs decide for one write, and so many may send. Redis serves nobody else during a write. */
 const runsAtOnce = 250;
+const drowsyAtOnce = 25;
 
-/** The leader before may not have told the progress of a run that is younger than ten seconds. */
-const youngTicks = 1_000;
+/** The leader before may not have told the progress of a run that is so young. */
+export const youngMs = 5_000;
 
 /** What the loop leaves to others. */
 export interface LoopListener {
@@ -45,6 +47,8 @@ interface Batch {
 export class SmallLoop {
   readonly #parts: LoopParts;
   readonly #awake = new Set<SmallRun>();
+  /** The last one is next. */
+  #drowsy: SmallRun[] = [];
   readonly #ends = new Map<SmallRun, SmallEnd>();
   readonly #alarms: Alarms<SmallRun>;
   #isAsked = false;
@@ -82,8 +86,21 @@ export class SmallLoop {
   takeUp(run: SmallRun): void {
     const turn = this.#turnOf(run, true);
     if (turn === undefined || turn.isUnusual) return;
-    if (this.#changeOf(turn) === undefined) this.#parts.listener.settled(run, run.nowTicks < youngTicks);
+    if (this.#changeOf(turn) === undefined) this.#parts.listener.settled(run, run.nowTicks * tickMs < youngMs);
     else this.wake(run);
+  }
+
+  /** Goes on with a stored run that only waits, without opening it. */
+  takeUpWaiting(run: SmallRun, places: readonly Place[], { done, alarmAtMs }: Waits): void {
+    this.#parts.roll.place(run, places, done);
+    this.#alarms.set(run, alarmAtMs);
+    this.pass();
+  }
+
+  /** Asks for a turn of these runs, behind all that have news. */
+  wakeLater(runs: Iterable<SmallRun>): void {
+    this.#drowsy = [...runs].reverse();
+    this.pass();
   }
 
   /** Call it before a look at the store. The function that it returns takes the revision that was found. */
@@ -120,7 +137,7 @@ export class SmallLoop {
   }
 
   #hasWork(): boolean {
-    return this.#isAsked || this.#awake.size + this.#ends.size > 0;
+    return this.#isAsked || this.#awake.size + this.#ends.size + this.#drowsy.length > 0;
   }
 
   #gather(): Batch {
@@ -129,6 +146,8 @@ export class SmallLoop {
       this.#ends.delete(run);
       if (batch.ends.set(run, end).size === runsAtOnce) break;
     }
+    if (this.#awake.size < runsAtOnce)
+      for (const run of this.#drowsy.splice(-drowsyAtOnce).reverse()) this.#awake.add(run);
     for (const run of this.#awake) {
       this.#awake.delete(run);
       if (run.stage === 'New') batch.adds.push(run);
@@ -191,9 +210,9 @@ export class SmallLoop {
   }
 
   /** Undefined if the store has this state already. */
-  #changeOf({ run, messages }: SmallTurn): SmallChange | undefined {
+  #changeOf({ run, messages, waits }: SmallTurn): SmallChange | undefined {
     const { open, name } = run;
-    const state = smallStateText({ ...open.state, rev: open.rev + 1 });
+    const state = smallStateText({ ...open.state, rev: open.rev + 1, waits });
     return isSameSmallState(state, run.state) ? undefined : { name, state, messages };
   }
 

@@ -1,3 +1,4 @@
+import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import { sentCanvasIn } from '#io/compression/packed-canvas.ts';
 import { parseRun } from '#io/objectless/objectless-text.ts';
@@ -13,6 +14,8 @@ import { emptyTally, type QueueTally, type SmallMemory } from './small-tallies.t
 /** A run that has taken no turn for so long is closed. */
 const idleMs = 3_000;
 const closedAtOnce = 2_000;
+/** A run that waits among so many is closed at once: it would be before its turn comes. */
+const crowd = 8_000;
 
 export interface RollOptions extends OpenPorts {
   readonly places: Places<SmallRun>;
@@ -64,17 +67,18 @@ export class SmallRoll {
   }
 
   add(record: SmallRecord, parts: OpenParts, stage: Stage): SmallRun {
-    const { workflow, plan } = parts;
-    const queue = sentCanvasOf(workflow)?.queue ?? '';
-    const tally = this.tallies.get(queue) ?? emptyTally(queue);
-    this.tallies.set(queue, tally);
-    const run = new SmallRun(record, stage, tally, this.#keeper);
-    run.isOwed = workflow.objectless.isOwed === true;
-    for (const { kind, role } of plan.steps) if (kind === 'Task' && role === 'Member') run.total += 1;
-    this.byName.set(run.name, run);
-    this.#byRun48.set(run.run48, run);
+    const total = parts.plan.steps.filter(({ kind, role }) => kind === 'Task' && role === 'Member').length;
+    const run = this.#enter(record, parts.workflow, stage, total);
     this.#count(run, 1);
     this.#open(run, parts);
+    return run;
+  }
+
+  /** Adds a stored run without opening it. `head` needs no spec. */
+  addClosed(record: SmallRecord, head: ObjectlessRun, total: number): SmallRun {
+    const run = this.#enter(record, head, 'Live', total);
+    run.pack();
+    this.#count(run, 1);
     return run;
   }
 
@@ -93,7 +97,6 @@ export class SmallRoll {
   /** Notes the state that the store has acknowledged. */
   settle(run: SmallRun, state: string): void {
     this.#count(run, -1);
-    run.bytes += state.length - run.state.length;
     [run.state, run.isOutboxSent] = [state, false];
     this.#count(run, 1);
   }
@@ -119,7 +122,7 @@ export class SmallRoll {
 
   /** Call it when a run has taken its turn, and the store has what followed. */
   rest(run: SmallRun): void {
-    if (!this.#options.smallMemory.mayStayOpen) this.#closeIfQuiet(run);
+    if (!this.#options.smallMemory.mayStayOpen || waitsLong(run)) this.#closeIfQuiet(run);
   }
 
   closeIdle(): void {
@@ -147,6 +150,17 @@ export class SmallRoll {
     for (const run of this.byName.values()) this.#count(run, -1);
     for (const run of this.#byRun48.values()) [run.stage, run.opened] = ['Gone', undefined];
     for (const each of [this.byName, this.#byRun48, this.sending, this.resting]) each.clear();
+  }
+
+  #enter(record: SmallRecord, head: ObjectlessRun, stage: Stage, total: number): SmallRun {
+    const queue = sentCanvasOf(head)?.queue ?? '';
+    const tally = this.tallies.get(queue) ?? emptyTally(queue);
+    this.tallies.set(queue, tally);
+    const run = new SmallRun(record, stage, tally, this.#keeper);
+    [run.isOwed, run.total] = [head.objectless.isOwed === true, total];
+    this.byName.set(run.name, run);
+    this.#byRun48.set(run.run48, run);
+    return run;
   }
 
   /** Each sweep needs the plan of a run that has sent a task. The window bounds their number. */
@@ -184,7 +198,7 @@ export class SmallRoll {
     tally.total += sign * run.total;
     tally.done += sign * run.done;
     for (const place of places) if (isSent(place) || isResting(place)) tally.inFlight += sign;
-    this.#options.smallMemory.records += sign * run.weight;
+    this.#options.smallMemory.countRecord(sign * run.weight);
   }
 }
 
@@ -192,6 +206,10 @@ const isSent = ({ kind }: Place): boolean => kind === 'Sent';
 const isResting = ({ kind }: Place): boolean => kind === 'Resting';
 const isScheduled = ({ kind }: Place): boolean => kind === 'Scheduled';
 const runs = (places: readonly Place[]): boolean => places.length === 0 || !places.every(isScheduled);
+
+function waitsLong({ places }: SmallRun): boolean {
+  return places.length > 0 && places.every(({ tasks }) => tasks > crowd);
+}
 
 function keepIn(set: Set<SmallRun>, run: SmallRun, belongs: boolean): void {
   if (belongs) set.add(run);

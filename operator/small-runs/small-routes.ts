@@ -1,9 +1,13 @@
-import type { Plan } from '#core/canvas/plan.ts';
+import { defined } from '#core/base/defined.ts';
+import type { Plan, TaskStep } from '#core/canvas/plan.ts';
+import type { Waits } from '#io/objectless/small-state.ts';
 import { isRoute, RoutesOfTurn, type NoRoute, type Route, type Router } from '../runs/ports/route.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import { NamespaceRoutes, runRouter } from '../controllers/workflow/workflow-router.ts';
 import { aheadGroup } from '../observed/object-groups.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
+import { priorityOf } from '../runs/window/due-attempts.ts';
+import type { Place, Places } from './places.ts';
 
 /** Clients choose the names of tasks. Beyond so many, what was found is forgotten. */
 const mostQuestions = 10_000;
@@ -54,6 +58,18 @@ export class SmallRoutes {
     const found = plan.steps.filter((step) => step.kind === 'Task').map((step) => routes.find(step, firstAttempt));
     if (found.length === 0 || !found.every(isRoute)) return false;
     return found.every(({ hasOwnResults }) => hasOwnResults === found[0]?.hasOwnResults);
+  }
+
+  /** Where the tasks of a run that only waits belong today. Undefined if one has no route. */
+  placesOf({ tasks, defaultQueue }: Waits, places: Pick<Places<never>, 'at'>): readonly Place[] | undefined {
+    const routes = this.routesOf(defaultQueue);
+    const found = tasks.map(([task, queue, priority, isDue]) => {
+      const step = { task, ...defined({ queue: queue ?? undefined, priority: priority ?? undefined }) } as TaskStep;
+      const route = routes.find(step, firstAttempt);
+      if (!isRoute(route)) return undefined;
+      return isDue ? places.at('Held', route.queue, priorityOf(step, route)) : places.at('Scheduled', route.queue);
+    });
+    return found.every((place) => place !== undefined) ? found : undefined;
   }
 
   #routerOf(defaultQueue: string | undefined): Router {

@@ -12,7 +12,7 @@ import type { WatchedDriver, WatchedRun } from '../runs/run/driven-run.ts';
 import type { SentTimes } from '../runs/run/reported-tasks.ts';
 import type { OpenRun } from './open-run.ts';
 import type { Place } from './places.ts';
-import { packTexts, unpackTexts, type FixedTexts } from './packed-texts.ts';
+import { packTexts, unpackTexts, type RecordTexts } from './packed-texts.ts';
 import type { QueueTally } from './small-tallies.ts';
 
 /** Why a run goes to the engine, and what is changed about it on the way. */
@@ -52,8 +52,6 @@ export class SmallRun implements WatchedDriver, WatchedRun {
   /** Of the TaskQueue in which its canvas came. */
   readonly tally: QueueTally;
   stage: Stage;
-  /** The text of its state, as the store last acknowledged it. */
-  state: string;
   opened: OpenRun | undefined = undefined;
   /** What was heard and not decided on. */
   inbox: Observation[] | undefined = undefined;
@@ -75,29 +73,44 @@ export class SmallRun implements WatchedDriver, WatchedRun {
   isOutboxSent = false;
   /** A write with a change of it is under way. */
   isAhead = false;
-  #texts: FixedTexts | string;
+  #texts: RecordTexts | string;
   readonly #keeper: RunKeeper;
 
   constructor(record: SmallRecord, stage: Stage, tally: QueueTally, keeper: RunKeeper) {
     const { name, uid, state, head, spec, apart } = record;
-    [this.name, this.uid, this.run48, this.state] = [name, uid, run48Of(uid), state];
+    [this.name, this.uid, this.run48] = [name, uid, run48Of(uid)];
     [this.stage, this.tally, this.#keeper] = [stage, tally, keeper];
-    this.#texts = { head, spec, apart };
+    this.#texts = record;
     this.bytes = head.length + spec.length + apart.length + state.length;
   }
 
+  /** As the store last acknowledged it. */
   get record(): SmallRecord {
-    const texts = typeof this.#texts === 'string' ? unpackTexts(this.#texts) : this.#texts;
-    return { name: this.name, uid: this.uid, state: this.state, ...texts };
+    const { head, spec, apart, state } = this.#unpacked;
+    return { name: this.name, uid: this.uid, head, spec, apart, state };
+  }
+
+  get state(): string {
+    return this.#unpacked.state;
+  }
+
+  set state(state: string) {
+    const { head, spec, apart, state: before } = this.#unpacked;
+    this.#texts = { head, spec, apart, state };
+    this.bytes += state.length - before.length;
   }
 
   /** About how many bytes it takes in memory while it is not open. */
   get weight(): number {
-    return 500 + (typeof this.#texts === 'string' ? this.#texts.length + this.state.length : this.bytes);
+    return 600 + (typeof this.#texts === 'string' ? this.#texts.length : this.bytes);
   }
 
   pack(): void {
-    if (typeof this.#texts !== 'string') this.#texts = packTexts(this.#texts);
+    if (typeof this.#texts !== 'string') this.#texts = packTexts(this.record);
+  }
+
+  get #unpacked(): RecordTexts {
+    return typeof this.#texts === 'string' ? unpackTexts(this, this.#texts) : this.#texts;
   }
 
   get open(): OpenRun {

@@ -1,16 +1,18 @@
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
+import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
 import { isUsualNews } from '#core/workflow/small/small-rules.ts';
 import type { AddVerdict, SmallEnd, SmallRecord } from '#io/objectless/small-run-store.ts';
-import { workflowNameOf } from '../controllers/canvas/canvas-workflow.ts';
+import { waitsIn } from '#io/objectless/small-state.ts';
+import { sentCanvasOf, workflowNameOf } from '../controllers/canvas/canvas-workflow.ts';
 import type { GuestRuns, PassedOn } from '../runs/guest-runs.ts';
 import type { OpenParts } from './open-run.ts';
 import { Places } from './places.ts';
 import { RestingPatrol } from './resting-patrol.ts';
 import { SmallEnds } from './small-ends.ts';
 import { cancelExit, endsSoon, joinedExit, SmallExits } from './small-exits.ts';
-import { SmallLoop } from './small-loop.ts';
+import { SmallLoop, youngMs } from './small-loop.ts';
 import type { SmallOptions } from './small-options.ts';
 import { isSending, SmallOutboxes } from './small-outboxes.ts';
 import { SmallRoll } from './small-roll.ts';
@@ -112,6 +114,18 @@ export class SmallRuns implements GuestRuns {
     this.roll.rest(run);
   }
 
+  /** The same for a stored run that only waits, without planning it. False if there is more to it. */
+  takeUpWaiting(record: SmallRecord, head: ObjectlessRun): boolean {
+    const { host, routes } = this.#options;
+    const waits = waitsIn(record.state);
+    if (waits === undefined || host.storeClock.nowMs() - waits.begunAtMs < youngMs || host.hasRun(record.uid))
+      return false;
+    const places = routes.placesOf(waits, this.#places);
+    if (places === undefined || host.revoked?.has(sentCanvasOf(head)?.taskId ?? '') === true) return false;
+    this.#loop.takeUpWaiting(this.roll.addClosed(record, head, waits.total), places, waits);
+    return true;
+  }
+
   /** Hands a run to the engine as soon as that is possible. One whose end is being told has to end here. */
   leave(run: SmallRun, exit: Exit = {}): void {
     if (run.stage !== 'Live' && run.stage !== 'New') return;
@@ -123,7 +137,8 @@ export class SmallRuns implements GuestRuns {
   /** Call it twice a second. Returns a function that takes the revision which the store has just afterwards. */
   look(): (revision: string) => void {
     const { nowMs, routes } = this.#options;
-    if (routes.haveChanged()) for (const run of this.roll.byName.values()) if (run.stage === 'Live') run.schedule();
+    if (routes.haveChanged())
+      this.#loop.wakeLater([...this.roll.byName.values()].filter(({ stage }) => stage === 'Live'));
     for (const [run, atMs] of this.#passedAtMs) if (nowMs() - atMs > passedForMs) this.#forget(run);
     this.#exits.look();
     void this.#ends.tellProgress();

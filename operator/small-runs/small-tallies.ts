@@ -1,3 +1,8 @@
+import { keepHeapTight } from '#io/process/heap-growth.ts';
+
+/** Records of this size are those of some ten thousand runs. */
+const manyBytes = 24 * 1024 * 1024;
+
 /** The live small runs whose canvases came in one TaskQueue. */
 export interface QueueTally {
   /** The name of the TaskQueue. */
@@ -23,7 +28,7 @@ export function emptyTally(queue: string): QueueTally {
 
 /** The memory that the small runs of all connections of an operator may use, in bytes, and what they use. */
 export class SmallMemory {
-  records = 0;
+  #records = 0;
   opened = 0;
   readonly #memoryBytes: number;
 
@@ -31,9 +36,14 @@ export class SmallMemory {
     this.#memoryBytes = memoryBytes;
   }
 
+  countRecord(bytes: number): void {
+    this.#records += bytes;
+    if (this.#records > manyBytes || this.#records < manyBytes / 2) keepHeapTight(this.#records > manyBytes);
+  }
+
   /** If not, further canvases go to the engine, which has bounds of its own. */
   get hasRoom(): boolean {
-    return this.records < this.#memoryBytes / 4;
+    return this.#records < this.#memoryBytes / 4;
   }
 
   /** If not, a run is closed as soon as it has taken its turn. */

@@ -1,9 +1,11 @@
 import { limits } from '#core/base/limits.ts';
+import type { WorkflowSpec } from '#core/resources/workflow.ts';
 import type { Decision } from '#core/workflow/decide/decide.ts';
 import { lacksGivenEnds } from '#core/workflow/small/small-rules.ts';
 import { hasEnded, slotStateAt, tickMs, type SlotState } from '#core/workflow/state/slots.ts';
 import { overdueAttempts } from '#core/workflow/status/overdue.ts';
 import type { PushedMessage } from '#io/objectless/small-run-store.ts';
+import type { Waits } from '#io/objectless/small-state.ts';
 import type { Host } from '../runs/guest-runs.ts';
 import { publicationsOf } from '../runs/run/publication.ts';
 import { dueAttemptsOf, type DueAttempt } from '../runs/window/due-attempts.ts';
@@ -74,6 +76,21 @@ export class SmallTurn {
       done,
       alarmAtMs: ticks === Infinity ? undefined : state.begunAtMs + ticks * tickMs,
     };
+  }
+
+  /** Undefined unless the run only waits. Call it when the run stands in its places. */
+  get waits(): Waits | undefined {
+    const { open, places, total, done, alarmIndex, alarmAtMs } = this.run;
+    const onlyWaits = places.length > 0 && places.every(({ kind }) => kind === 'Held' || kind === 'Scheduled');
+    if (!onlyWaits || !open.outbox.isEmpty) return undefined;
+    const { plan, state, evaluation } = open.view;
+    const tasks = plan.steps.flatMap((step) => {
+      const isDue = evaluation.due.includes(step.index);
+      if (step.kind !== 'Task' || !(isDue || slotStateAt(state.slots, step.index) === 'Scheduled')) return [];
+      return [[step.task, step.queue ?? null, step.priority ?? null, isDue] as const];
+    });
+    const { defaultQueue } = open.workflow.spec as WorkflowSpec;
+    return { tasks, defaultQueue, alarmAtMs: alarmIndex === -1 ? undefined : alarmAtMs, total, done };
   }
 
   /** Builds the messages for which the window has places. */

@@ -104,7 +104,7 @@ function addNamed(
     return;
   }
   if (list.take(step, 1) === 0) return;
-  const priority = step.priority ?? route.usualPriority ?? usualPriority;
+  const priority = priorityOf(step, route);
   list.attempts.push({ at, step, member: place.member, route, priority });
   list.add(route.queue, priority, 1);
 }
@@ -121,7 +121,11 @@ function addUnnamed(
   const route = unnamed > 0 ? routes.find(step, { attempt: escalated ? 1 : 0, lost: 0 }) : undefined;
   if (route === undefined || !isRoute(route)) return;
   const taken = list.take(step, unnamed);
-  if (taken > 0) list.add(route.queue, step.priority ?? route.usualPriority ?? usualPriority, taken);
+  if (taken > 0) list.add(route.queue, priorityOf(step, route), taken);
+}
+
+export function priorityOf({ priority }: TaskStep, route: Route): number {
+  return priority ?? route.usualPriority ?? usualPriority;
 }
 
 function taskAt({ plan }: RunView, index: number): TaskStep {
