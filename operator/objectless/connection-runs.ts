@@ -16,6 +16,7 @@ import { HandOvers } from './hand-overs.ts';
 import { LiveShelf } from './live-shelf.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { newObjectlessUid, tagOf } from './objectless-uid.ts';
+import { RunSearch } from './run-search.ts';
 import { WorkflowGrants } from './workflow-grants.ts';
 
 const lookEveryMs = 500;
@@ -26,7 +27,7 @@ const looksBetweenSweeps = 120;
 
 export interface ConnectionListener extends Pick<SmallConnectionOptions, 'smallMemory' | 'hasRoom' | 'onFewer'> {
   readonly onChange: (change: Change<ObjectlessRun>) => void;
-  /** Called when the live runs were read for the first time, and whenever the small ones were. */
+  /** Called when the live runs were read for the first time, and whenever the small ones were or a search has ended. */
   readonly onLoaded: () => void;
 }
 
@@ -36,6 +37,7 @@ export class ConnectionRuns {
   readonly tag: string;
   readonly shelf: LiveShelf;
   readonly handOvers: HandOvers;
+  readonly search: RunSearch;
   readonly small: SmallConnection;
   readonly #options: ObjectlessOptions;
   readonly #listener: ConnectionListener;
@@ -70,6 +72,7 @@ export class ConnectionRuns {
       onAbandon: () => this.small.discard(),
     });
     this.handOvers = new HandOvers(this.shelf, options);
+    this.search = new RunSearch(this.shelf, options.timers, listener.onLoaded);
     this.#grants = new WorkflowGrants(ref, options, this);
     const own = { shelf: this.shelf, newRevision: () => this.newUid(), onClosed: () => this.#lookLater(reopenMs) };
     this.small = new SmallConnection({ ...options, ...listener, ...own });

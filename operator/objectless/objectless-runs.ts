@@ -240,12 +240,13 @@ export class ObjectlessRuns {
     if (isMade !== true) throw new KubeError('Conflict', `the run ${keyOf(read)} has changed meanwhile`);
   }
 
-  /** Whether an earlier leader may have made this object for a run, and has not passed the run on to it. */
+  /** Whether another leader may have made this object for a run, and has not passed the run on to it. */
   #mayAwaitRun(object: Workflow): boolean {
     const origin = object.status === undefined ? objectlessOriginOf(object) : undefined;
     if (origin === undefined) return false;
     const ref = { namespace: object.metadata.namespace, name: origin.connection };
-    return tagIn(origin.uid) === tagOf(ref) && !this.#connect(ref).isLoaded;
+    const place = tagIn(origin.uid) === tagOf(ref) ? this.#connect(ref) : undefined;
+    return place !== undefined && !(place.isLoaded && place.search.isDone(object.metadata.uid));
   }
 
   #connect(ref: ConnectionRef): ConnectionRuns {

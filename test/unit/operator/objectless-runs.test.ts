@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { objectlessAnnotation } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-store.ts';
 import { noObjectlessData } from '#io/objectless/memory/objectless-data.ts';
@@ -22,7 +23,7 @@ afterEach(() => {
 });
 
 /** An operator whose connection of `shop` works. That of `bank` has a TaskQueue, and does not. */
-async function operate(store: MemoryObjectlessStore): Promise<ObjectlessRuns> {
+async function operate(store: MemoryObjectlessStore, objects = new Map<string, object>()): Promise<ObjectlessRuns> {
   const subscribe = () => () => undefined;
   const queues = [queueIn('shop'), queueIn('bank')];
   const ready = { state: 'Ready', connection: { ref: { namespace: 'shop', name: 'main' } } };
@@ -31,7 +32,7 @@ async function operate(store: MemoryObjectlessStore): Promise<ObjectlessRuns> {
   const engine = { host: { clock, storeClock: clock, window, welcome: () => undefined } };
   const runs = new ObjectlessRuns({
     reflectors: {
-      workflows: { subscribe, get: () => undefined },
+      workflows: { subscribe, get: (key: string) => objects.get(key) },
       taskQueues: { subscribe, list: () => queues, group: () => queues },
       workerPools: { subscribe },
     },
@@ -59,6 +60,21 @@ test('two operators that take the same canvas make one run of it', async () => {
   expect(await store.uids()).toEqual(other.list().map(({ metadata }) => metadata.uid));
   expect(namesOf(other)).toEqual(['a', 'b']);
   await expect.poll(() => namesOf(one)).toEqual(['a', 'b']);
+});
+
+test('a Workflow that another leader has made for a run is no run of its own, unless that run is gone', async () => {
+  const [store, objects] = [new MemoryObjectlessStore(), new Map<string, object>()];
+  const [one, other] = [await operate(store), await operate(store, objects)];
+  await add(one, 'a');
+  const [uid] = await store.uids();
+  const gone = newObjectlessUid(tagOf({ namespace: 'shop', name: 'main' }), Math.random);
+  for (const [name, run] of Object.entries({ a: uid, b: gone })) {
+    const annotations = { [objectlessAnnotation]: `main/${run}` };
+    objects.set(`shop/${name}`, { metadata: { namespace: 'shop', name, uid: `object ${name}`, annotations } });
+  }
+  expect(other.workflowAt('shop/a')?.metadata.uid).not.toBe('object a');
+  await expect.poll(() => other.workflowAt('shop/a')?.metadata.uid).toBe(uid);
+  await expect.poll(() => other.workflowAt('shop/b')?.metadata.uid).toBe('object b');
 });
 
 test('a change of a run outlives an older backup of the store', async () => {
