@@ -37,7 +37,7 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     'a wiped Redis may accept the fence of an old leader',
     7_027_220,
     /RedisWiped/,
-    { variant: 28, needs: 'FenceForgotten' },
+    { variant: 56, needs: 'FenceForgotten' },
   ],
   [
     'a callback that was in flight is sent again, though its element then ends otherwise',
@@ -78,6 +78,13 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     /OperatorPause.*TwoLeaders/,
     { canvases: true, variant: 9 },
   ],
+  [
+    'a canvas that had ended may be told as lost after a wipe',
+    799,
+    /RedisWiped/,
+    { canvases: true, needs: 'LostAfterEnd' },
+  ],
+  ['retries of small runs may overfill their queue', 1_075, /^\[\]$/, { canvases: true, needs: 'RetriesComeBack' }],
 ];
 
 test.for(worlds)('%s', async ([, seed, faults, kind = {}]) => {

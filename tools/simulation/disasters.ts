@@ -52,7 +52,8 @@ export class Disasters {
     if (options.only !== undefined && !options.only.has(key)) return;
     // Spread evenly over orders of magnitude: runs take from milliseconds to minutes.
     const share = hashOf(key, options.seed) / 4_294_967_296;
-    const atMs = Math.exp(Math.log(5) + share * Math.log(swarm.faultsEndMs / 5));
+    const { disastersFromMs = 5, faultsEndMs } = swarm;
+    const atMs = Math.exp(Math.log(disastersFromMs) + share * Math.log(faultsEndMs / disastersFromMs));
     timeline.at(atMs, this.#actor, key, () => {
       if (faults.isQuiet) return;
       faults.note(key);

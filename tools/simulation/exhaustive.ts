@@ -4,26 +4,27 @@ import type { Canvas } from './canvas/canvas.ts';
 import { runSeed, type SeedOptions, type SeedResult } from './seed-run.ts';
 import type { Swarm } from './swarm.ts';
 
+export const calmSwarm: Partial<Swarm> = {
+  ...{ operators: 2, workers: 2, workflows: 1, prefetch: 1, taskMs: 20, latencyMs: 1, tellsStart: false },
+  ...{ isCelery: false, isElsewhere: false, showResults: false, knowsSlots: true, queueComesLate: false },
+  ...{
+    deletes: 0,
+    cancels: 0,
+    suspends: 0,
+    retries: 0,
+    deadlines: 0,
+    collides: false,
+    faultsEndMs: 60_000,
+    pool: undefined,
+    escalation: undefined,
+    hasLease: false,
+    holdsNothing: false,
+  },
+};
+
 /** A small world in which nothing fails by itself: two operators, two workers, one Workflow. */
 export function smallWorld(canvas: Canvas, change: Partial<Swarm> = {}): SeedOptions {
-  const calm: Partial<Swarm> = {
-    ...{ operators: 2, workers: 2, workflows: 1, prefetch: 1, taskMs: 20, latencyMs: 1, tellsStart: false },
-    ...{ isCelery: false, isElsewhere: false, showResults: false, knowsSlots: true, queueComesLate: false },
-    ...{
-      deletes: 0,
-      cancels: 0,
-      suspends: 0,
-      retries: 0,
-      deadlines: 0,
-      collides: false,
-      faultsEndMs: 60_000,
-      pool: undefined,
-      escalation: undefined,
-      hasLease: false,
-      holdsNothing: false,
-    },
-  };
-  return { kinds: [], canvases: [canvas], swarm: (drawn) => ({ ...drawn, ...calm, ...change }) };
+  return { kinds: [], canvases: [canvas], swarm: (drawn) => ({ ...drawn, ...calmSwarm, ...change }) };
 }
 
 /** One crash: at which call of the operators, and on which side of it. */

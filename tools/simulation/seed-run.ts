@@ -3,10 +3,12 @@ import { CostWorld } from './cost/cost-world.ts';
 import { Chance } from './kernel/chance.ts';
 import type { FaultKind, Struck } from './kernel/faults.ts';
 import { noteJoinedSignals } from './kernel/joined-signals.ts';
+import { smallRun } from './oracle/coverage.ts';
 import type { Findings } from './oracle/findings.ts';
 import { canvasPromises, type PromiseName } from './oracle/promises.ts';
 import { withReports } from './reports.ts';
-import { withSentCanvases } from './sent/sent-swarm.ts';
+import { drawAimed, shareAimed, withAimedFaults } from './sent/aimed-faults.ts';
+import { withSentCanvases, withUsualPlaces } from './sent/sent-swarm.ts';
 import { withDivision } from './shares/division.ts';
 import { drawSwarm, type Swarm } from './swarm.ts';
 import { World, type WorldOptions } from './world.ts';
@@ -61,7 +63,10 @@ function unlessBroken(first: SeedResult, second: SeedResult): SeedResult {
   return second.violation === undefined ? first : second;
 }
 
-/** Faults and states count only in the first world, so that the second cannot fill a gap in what that one tries. */
+/**
+ * Faults and states count only in the first world, so that the second cannot fill a gap in what that one tries. Only the
+ * second has small runs.
+ */
 function together(first: SeedResult, second: SeedResult, ofSecond: ReadonlySet<PromiseName>): SeedResult {
   if (second.violation !== undefined) return second;
   const uses = new Map(first.findings.uses);
@@ -72,13 +77,17 @@ function together(first: SeedResult, second: SeedResult, ofSecond: ReadonlySet<P
     ...first,
     hash: (first.hash ^ second.hash) >>> 0,
     happenings: first.happenings + second.happenings,
+    coverage: new Map([...first.coverage, ...[...second.coverage].filter(([pair]) => pair.startsWith(smallRun))]),
     findings,
   };
 }
 
 function swarmOf(chance: Chance, { kinds, forgets, pools, canvasesSent }: SeedOptions): Swarm {
   const usual = drawSwarm(chance, { kinds, forgets, pools });
-  if (canvasesSent === true) return withSentCanvases(chance.split('sent'), usual);
+  if (canvasesSent === true) {
+    const [sent, ofAim] = [withSentCanvases(chance.split('sent'), usual), chance.split('aim')];
+    return kinds === undefined && ofAim.happens(shareAimed) ? withAimedFaults(sent, drawAimed(ofAim)) : sent;
+  }
   const isOfAllKinds = kinds === undefined && forgets !== true && pools !== true;
   return isOfAllKinds ? withReports(chance.split('reports'), usual) : usual;
 }
@@ -96,6 +105,7 @@ function worldOf(seed: number, { costs, ...options }: SeedOptions): World | Cost
 async function runWorld(seed: number, options: SeedOptions): Promise<SeedResult> {
   const world = worldOf(seed, options);
   const mend = options.spoil?.();
+  const restoreBound = withUsualPlaces(world instanceof World ? world.swarm.sent : undefined);
   const letSignalsGo = noteJoinedSignals();
   const violation = await world
     .run()
@@ -106,6 +116,7 @@ async function runWorld(seed: number, options: SeedOptions): Promise<SeedResult>
     )
     .finally(mend);
   letSignalsGo();
+  restoreBound();
   const { timeline, faults, oracle } = world;
   return {
     seed,

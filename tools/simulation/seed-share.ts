@@ -83,6 +83,11 @@ export type WorldKind = Partial<
     Pick<SeedOptions, 'variant'>
 >;
 
+const withoutBugs: SeedOptions = {
+  ...{ ports: undefined, asked: undefined, reader: undefined, shelves: undefined },
+  ...{ kube: undefined, lease: undefined, spoil: undefined },
+};
+
 /** With both, the bug is planted in the worlds of the family. */
 function namedOptions({ bug = '', family = '' }: WorldKind): SeedOptions {
   return { ...plantedBugs[bug]?.options, ...families[family]?.options };
@@ -93,9 +98,7 @@ export function optionsOf(kind: WorldKind): SeedOptions {
   return {
     ...defined({ operators, costs: kind.costs, variant: kind.variant }),
     ...namedOptions(kind),
-    ...(isHealthy
-      ? { ports: undefined, asked: undefined, reader: undefined, kube: undefined, lease: undefined, spoil: undefined }
-      : {}),
+    ...(isHealthy ? withoutBugs : {}),
     forgets,
     ...(pools ? { pools: true } : {}),
     ...(canvases ? { canvasesSent: true } : {}),

@@ -45,6 +45,8 @@ export interface Swarm {
   /** Two Workflows whose UIDs begin alike. */
   readonly collides: boolean;
   readonly faultsEndMs: number;
+  /** No disaster strikes before. Default 5. */
+  readonly disastersFromMs?: number;
   /** Retries may have a queue of their own; absent: there is no such queue. */
   readonly escalation?: Escalation | undefined;
   /** Workers run in pods of a pool that the operator scales; absent: they are there from the beginning. */

@@ -1,6 +1,7 @@
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { Lease } from '#io/kube/lease.ts';
+import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import { holdingNothing } from './memory-ports.ts';
 import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
@@ -57,6 +58,8 @@ export interface WorldOptions {
   readonly tell?: ((atMs: number, who: string, what: string) => void) | undefined;
   /** Stands between the engine and its ports: where planted bugs live. */
   readonly ports?: ((ports: RunPorts) => RunPorts) | undefined;
+  /** The same between the operator and its store of runs without an object. */
+  readonly shelves?: ((store: ObjectlessStore) => ObjectlessStore) | undefined;
   /** The same between the poller and the depths that it reads. */
   readonly reader?: ReaderPlant | undefined;
   /** The same between the operator and the API server. */
@@ -69,6 +72,8 @@ export interface WorldOptions {
   readonly spoil?: (() => () => void) | undefined;
   /** Told of every call of an operator, before it leaves and after it was performed; may crash who makes it. */
   readonly effects?: (when: 'Before' | 'After', client: Actor, what: string, crash: () => void) => void;
+  /** Called after each happening. */
+  readonly afterEach?: (world: World) => void;
   readonly canvases?: readonly Canvas[];
 }
 
@@ -106,6 +111,7 @@ export class World implements Surroundings {
       ...(isLong(swarm) ? { mostInAll: 300_000 } : {}),
       afterEach: () => {
         if (this.oracle.violation !== undefined) throw this.oracle.violation;
+        options.afterEach?.(this);
       },
     });
     const nowMs = (): number => this.timeline.nowMs;
@@ -202,6 +208,7 @@ export class World implements Surroundings {
       },
       pool: this.pool,
       takesCanvases: swarm.sent !== undefined,
+      objectless: { witness: this.client?.judge.small, planted: this.options.shelves },
       asked: (settings) => {
         oracle.observed(name, { uid: settings.run.uid, suspended: settings.suspended });
         return this.options.asked?.(settings) ?? settings;
@@ -259,16 +266,17 @@ export class World implements Surroundings {
   }
 
   #pushed(message: string, queue: string, byScript: boolean): void {
-    if (this.client === undefined) this.#judgePushed(message, queue, byScript);
-    else this.client.judge.pushed(message);
-    this.fleet.pushed(message, queue);
-  }
-
-  #judgePushed(message: string, queue: string, byScript: boolean): void {
-    this.oracle.sent(message, queue, byScript);
+    if (this.client === undefined) this.oracle.sent(message, queue, byScript);
+    else this.oracle.check(() => this.client?.judge.pushed(message));
     const alive = this.fleet.capacityOf(queue) ?? 0;
     const known = this.pool?.knowledgeOf(queue) ?? { slots: { least: alive, most: alive }, handedBack: 0 };
-    this.oracle.waiting(queue, this.broker.data.broker.count(queue), known);
+    const runs = this.swarm.sent?.canvases ?? this.cases.length;
+    this.oracle.waiting(queue, this.broker.data.broker.count(queue), {
+      ...known,
+      runs,
+      retrying: this.client?.judge.small.retrying ?? 0,
+    });
+    this.fleet.pushed(message, queue);
   }
 
   /** No more faults: everything that was broken comes back. */
@@ -293,7 +301,9 @@ export class World implements Surroundings {
 
   /** UIDs, as the registry itself holds them: what forgets may forget a run in it, or that it was taken out. */
   #registered(): readonly string[] {
-    return [...this.home.data.runs.snapshot().registry.values()];
+    return [...this.home.data.runs.snapshot().registry.values()].filter(
+      (uid) => this.client?.judge.goesOn(uid) !== true,
+    );
   }
 
   /** A pool without work comes to rest, and stays so. */

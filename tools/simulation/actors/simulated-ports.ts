@@ -1,5 +1,6 @@
 import { defined } from '#core/base/defined.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
+import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { RunEngine } from '#operator/runs/run-engine.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
@@ -38,7 +39,7 @@ export class SimulatedPorts {
       ...this.#depths(),
       open: this.opener.open,
       engineOn: (...given) => this.#engineOn(...given),
-      objectlessOn: () => Promise.resolve(linkedObjectless(home, this.#linkTo(home, failures.broker))),
+      objectlessOn: () => Promise.resolve(this.#objectless()),
       resultsOn: () => this.#results(),
       pastRuns: linkedPastRuns(home, this.#linkTo(home, failures.broker)),
       newToken: () => `${this.#actor.name} ${timeline.nowMs} ${(this.#tokens += 1)}`,
@@ -65,6 +66,15 @@ export class SimulatedPorts {
       revoke: (ids) => link.call('revoke', () => revoke(ids)),
       openCanvases: () => linkedCanvases(broker, this.#linkTo(broker, failures.broker)),
     };
+  }
+
+  #objectless(): ObjectlessStore {
+    const {
+      home,
+      objectless: { witness, planted },
+    } = this.#around;
+    const store = linkedObjectless(home, this.#linkTo(home, failures.broker), { client: this.#actor, witness });
+    return planted?.(store) ?? store;
   }
 
   #results(): ResultStore {

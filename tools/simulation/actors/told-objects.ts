@@ -1,3 +1,4 @@
+import { defined } from '#core/base/defined.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { KubeClient } from '#io/kube/client.ts';
@@ -30,7 +31,7 @@ export class ToldObjects {
 
   tellCanvasQueue({ workflowAfterMs, maxRunning }: SentSwarm): void {
     const after = workflowAfterMs === undefined ? {} : { workflowAfter: `${workflowAfterMs / 1_000}s` };
-    const spec = { connection: secretName.name, canvases: { maxRunning, ...after } };
+    const spec = { connection: secretName.name, canvases: { ...defined({ maxRunning }), ...after } };
     this.copies.taskQueues.put(objectOf(canvasQueue, spec) as TaskQueue);
   }
 }

@@ -1,9 +1,14 @@
 import { decodeTaskId } from '#core/base/task-id.ts';
+import { carrierTask, decodeCarrier } from '#core/celery/carrier.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { decodeResultMeta, statusOf } from '#core/celery/result-meta.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
+import type { TaskMessage } from '#core/celery/task-message.ts';
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { BodyEnd, Called } from '../actors/run-message.ts';
 import { anyFault, hindering } from './aftermath.ts';
+import { SentTimes } from './sent-times.ts';
+import { SmallJudge } from './small-judge.ts';
 import { Violation } from './violation.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -12,6 +17,10 @@ import { valueOf } from '../sent/sent-canvas.ts';
 import { neverMs, type SentSwarm } from '../sent/sent-swarm.ts';
 
 const ends: ReadonlySet<string | undefined> = new Set(['SUCCESS', 'FAILURE', 'REVOKED']);
+
+const endStates = { SUCCESS: 'Succeeded', FAILURE: 'Failed', REVOKED: 'Cancelled' } as const;
+
+const retryText = '{"exc_type": "Retry", "exc_message": ["again"], "exc_module": "celery.exceptions"}';
 
 /** Faults after which the operator must make a further attempt of a task. */
 const losingAttempts = /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|PodDrained)/;
@@ -26,6 +35,8 @@ const quietMs = 3_000;
 /** Holds canvases of a Celery client to P34 to P37. It sees only what client, workers and API server see. */
 export class CanvasJudge {
   readonly cases: readonly CanvasCase[];
+  readonly small: SmallJudge;
+  readonly #times: SentTimes;
   readonly #world: Surroundings;
   readonly #sent: SentSwarm;
   #heardAtMs = 0;
@@ -34,6 +45,8 @@ export class CanvasJudge {
     this.#world = world;
     this.#sent = sent;
     this.cases = cases;
+    this.small = new SmallJudge(world);
+    this.#times = new SentTimes(world, cases);
   }
 
   begin(): void {
@@ -47,9 +60,11 @@ export class CanvasJudge {
     home.onAnnounced = (id, text) => {
       onAnnounced(id, text);
       this.#heardAtMs = timeline.nowMs;
-      this.cases
-        .find((each) => each.id === id || each.canvas.tasks.some((task) => task.id === id))
-        ?.heard.set(id, text);
+      this.#times.stored(id, text);
+      const sent = this.cases.find((each) => each.id === id || each.canvas.tasks.some((task) => task.id === id));
+      sent?.heard.set(id, text);
+      if (sent?.id === id && this.#faultOfEnd(sent) === undefined)
+        sent.endedAtMs = Math.min(sent.endedAtMs, timeline.nowMs);
     };
     for (const redis of [home, broker])
       redis.onLost = () => {
@@ -64,7 +79,9 @@ export class CanvasJudge {
   get isOver(): boolean {
     const { timeline } = this.#world;
     const isQuiet = timeline.nowMs - this.#heardAtMs >= quietMs;
-    return isQuiet && this.cases.every((each) => this.isGivenUp(each) || this.#faultOf(each) === undefined);
+    const isEnded = (each: CanvasCase): boolean => this.isGivenUp(each) || this.#faultOf(each) === undefined;
+    const isTidy = this.small.left === undefined || timeline.nowMs - this.#heardAtMs > patienceMs;
+    return isQuiet && this.cases.every(isEnded) && isTidy;
   }
 
   isGivenUp(sent: CanvasCase): boolean {
@@ -72,8 +89,19 @@ export class CanvasJudge {
     return sent.mayBeLost && timeline.nowMs > swarm.faultsEndMs + patienceMs;
   }
 
+  /** Whether this run still waits for a cancel that was given up. P34 says whether that may be. */
+  goesOn(runUid: string): boolean {
+    const sent = this.cases.find(({ pushed }) => pushed.some((each) => each.runUid === runUid));
+    return (
+      sent !== undefined &&
+      sent.fate.isCancelled &&
+      this.isGivenUp(sent) &&
+      !ends.has(statusOf(sent.heard.get(sent.id) ?? ''))
+    );
+  }
+
   /** The body of a task runs. */
-  execute({ task: name, args, poison }: Called): BodyEnd {
+  execute({ task: name, args, poison, retries }: Called): BodyEnd {
     const sent = this.#caseOf(name);
     const task = sent.canvas.tasks.find((each) => each.task === name)!;
     const isRight = compact(args.join()) === task.args.join();
@@ -83,6 +111,7 @@ export class CanvasJudge {
       () => `${name} is called with ${args.join()} and should with ${task.args.join()}`,
     );
     if (poison !== undefined) return { end: 'Fails', text: poison };
+    if (retries < task.retries) return { end: 'Retries', text: retryText };
     if (name === sent.fate.failing && !sent.asked.has('Retry'))
       return { end: 'Fails', text: `{"exc_type": "ValueError", "exc_message": ["${name}"], "exc_module": "builtins"}` };
     sent.succeeded.add(name);
@@ -97,26 +126,36 @@ export class CanvasJudge {
       this.#world.oracle.fail(new Violation('P35', `a message that names no step: ${text}`));
       return;
     }
-    const { task, id, headers } = message.value;
+    const { id, headers } = message.value;
+    const task = taskCalledBy(message.value);
     const [runUid = ''] = (JSON.parse(headers.get('arpeggio_key') ?? '""') as string).split('/');
     const sent = this.#caseOf(task);
     const pushed = { task, id, runUid, round: fields.round, attempt: fields.attempt, atMs: this.#world.timeline.nowMs };
     this.#judgeRepeat(sent, pushed);
+    if (sent.pushed.every((each) => each.task !== task)) this.#times.judge(sent, pushed);
     sent.pushed.push(pushed);
   }
 
   /** Throws the `Violation` that was found. */
   judgeEnds(): void {
+    const { left } = this.small;
+    this.small.countFaults();
+    this.#world.oracle.findings.hold('P10', left === undefined, () => left ?? '');
     for (const sent of this.cases) {
       const { findings } = this.#world.oracle;
       const hasGivenIds = sent.canvas.tasks.some(({ id }) => id !== undefined);
       const lost = this.#excusesOf(sent);
-      const [end, ids, object] = [
-        this.#faultOfEnd(sent) ?? this.#leftOf(sent),
+      const [end, left, ids, object] = [
+        this.#faultOfEnd(sent),
+        this.#leftOf(sent),
         this.#faultOfIds(sent),
         this.#faultOfObject(sent),
       ];
-      findings.hold('P34', end === undefined, () => `${sent.name} ${end ?? ''}`, lost);
+      findings.hold('P34', end === undefined, () => `${sent.name} ${end ?? ''}`, {
+        LostAfterEnd: sent.isToldWithoutResult,
+        ...lost,
+      });
+      findings.hold('P34', left === undefined, () => `${sent.name} ${left ?? ''}`, lost);
       if (hasGivenIds) findings.hold('P36', ids === undefined, () => `${sent.name}: ${ids ?? ''}`, lost);
       findings.hold('P37', object === undefined, () => `${sent.name} ${object ?? ''}`, lost);
       if (this.#isQuickSuccess(sent))
@@ -177,7 +216,8 @@ export class CanvasJudge {
   }
 
   #faultOf(sent: CanvasCase): string | undefined {
-    return this.#faultOfEnd(sent) ?? this.#leftOf(sent) ?? this.#faultOfIds(sent) ?? this.#faultOfObject(sent);
+    const end = sent.isToldWithoutResult ? undefined : this.#faultOfEnd(sent);
+    return end ?? this.#leftOf(sent) ?? this.#faultOfIds(sent) ?? this.#faultOfObject(sent);
   }
 
   #faultOfEnd({ id, heard, expectedEnd, canvas, fate }: CanvasCase): string | undefined {
@@ -231,8 +271,11 @@ export class CanvasJudge {
     const sent = this.cases.find(({ name }) => name === (regarding ?? object.metadata).name);
     if (sent === undefined) return;
     sent.writes += 1;
-    if (object.kind === 'Workflow' && object.status !== undefined)
-      sent.shownAtMs = Math.min(sent.shownAtMs, this.#world.timeline.nowMs);
+    if (object.kind !== 'Workflow' || object.status === undefined) return;
+    const { nowMs } = this.#world.timeline;
+    sent.shownAtMs = Math.min(sent.shownAtMs, nowMs);
+    if ((object.status as WorkflowStatus).state === endStates[sent.expectedEnd])
+      sent.endedAtMs = Math.min(sent.endedAtMs, nowMs);
   }
 
   #caseOf(task: string): CanvasCase {
@@ -240,6 +283,12 @@ export class CanvasJudge {
     if (found === undefined) throw new Error(`nobody sent a task ${task}`);
     return found;
   }
+}
+
+/** An errback travels in a carrier. */
+function taskCalledBy({ task, argsText }: TaskMessage): string {
+  const carrier = task === carrierTask ? decodeCarrier(argsText) : undefined;
+  return (carrier?.ok === true ? carrier.value.errbacks[0]?.task : undefined) ?? task;
 }
 
 /** A success has exactly this value. An exception contains it. */

@@ -20,6 +20,7 @@ import type { Allowed } from './allowances.ts';
 import { ApiWrites } from './api-writes.ts';
 import { Coverage, escalated, lostAttempt } from './coverage.ts';
 import { stageOf } from './ended-run.ts';
+import { hasSameBytes, judgeEndedSlots } from './ended-slots.ts';
 import { Findings } from './findings.ts';
 import { judgeChange } from './judge-change.ts';
 import type { PromiseName } from './promises.ts';
@@ -147,7 +148,7 @@ export class Oracle implements StoreWitness {
   took(shard: number, fence: number, client: string): void {
     this.#takers.set(shard, client);
     this.#takenSinceLoss?.add(`${client}/${shard}`);
-    this.#check(() => {
+    this.check(() => {
       if (fence <= (this.#fences.get(shard) ?? 0)) throw new Violation('P9', `fence ${fence} was given out twice`);
       this.#fences.set(shard, fence);
     });
@@ -159,7 +160,7 @@ export class Oracle implements StoreWitness {
   }
 
   advanced(change: Change): void {
-    this.#check(() => this.#judge(change));
+    this.check(() => this.#judge(change));
     for (const { dispatch } of change.answer.ok ? change.request.publishes : []) {
       if (dispatch.by !== 'Outbox') continue;
       const losses = this.caseOf(change.run.run48)?.losses ?? 0;
@@ -187,9 +188,8 @@ export class Oracle implements StoreWitness {
     this.onClaimed(parseTag(tag)?.podUid ?? '', queue);
     const id = messageId(text) ?? '';
     const fields = decodeTaskId(id);
-    if (fields === undefined) return;
     this.#takenAtMs.get(queue)?.push(this.#surroundings.nowMs());
-    if (this.#claimedIds.has(id)) return;
+    if (fields === undefined || this.#claimedIds.has(id)) return;
     this.#claimedIds.add(id);
     this.#byRun48.get(fields.run48)?.claims.push(this.#sentOf(fields, queue));
   }
@@ -231,20 +231,20 @@ export class Oracle implements StoreWitness {
     this.hold('P6', afterMs <= 2 * latencyMs, why, { WithdrawnTooLate: this.aftermath.lasts(/^(?!BrokerAway)/) });
   }
 
-  /** So many messages wait in a queue, operators may know of so many slots for it, and not of so many hand-backs. */
+  /** So many messages wait in a queue, operators may know of so many slots for it, and not of so many hand-backs. So many tasks of small runs wait for a retry. */
   waiting(
     queue: string,
     count: number,
-    { slots, handedBack }: Pick<WindowCircumstances, 'slots' | 'handedBack'>,
+    { slots, handedBack, runs, retrying }: Omit<WindowCircumstances, 'takenLately'> & { readonly retrying: number },
   ): void {
     const { nowMs } = this.#surroundings;
-    const runs = this.cases.length;
     const sinceMs = nowMs() - paceMs;
     const takenAtMs = this.#takenAtMs.get(queue) ?? [];
     const takenLately = takenAtMs.length - 1 - takenAtMs.findLastIndex((atMs) => atMs < sinceMs);
     const most = mostWaiting({ slots, takenLately, handedBack: 0, runs });
     this.hold('P18', count <= most, () => `${count} messages wait in queue ${queue}, and ${most} may`, {
       HandedBack: count > most && count <= most + handedBack,
+      RetriesComeBack: count > most && count <= most + retrying,
       // What is deleted takes up no room any more, and is taken back a moment later.
       DeletedMessages: this.cases.some(({ deletedAtMs }) => deletedAtMs > sinceMs),
       UnevenAfterFault: this.aftermath.lasts(anyFault),
@@ -278,7 +278,16 @@ export class Oracle implements StoreWitness {
 
   /** `Findings.hold` for judges that must not throw into the product: the world ends after this happening. */
   hold<P extends PromiseName>(promise: P, isKept: boolean, why: () => string, allowed: Allowed<P> = {}): void {
-    this.#check(() => this.findings.hold(promise, isKept, why, allowed));
+    this.check(() => this.findings.hold(promise, isKept, why, allowed));
+  }
+
+  /** The same for a judge that throws. */
+  check(judge: () => void): void {
+    try {
+      judge();
+    } catch (error) {
+      this.#fail(error instanceof Violation ? error : new Violation('P13', (error as Error).stack ?? String(error)));
+    }
   }
 
   fail(violation: Violation): void {
@@ -294,6 +303,7 @@ export class Oracle implements StoreWitness {
     if (before === undefined || after === undefined) throw new Violation('P2', 'a run that is not there was changed');
     this.#judgeFence(run, request.fence, client);
     this.findings.holdTo('P2', () => same('P2', 'the revision', after.head.rev, before.head.rev + 1));
+    if (request.newRound === undefined) judgeEndedSlots(before, after);
     const workflow = this.cases.find(({ uid }) => uid === run.uid);
     if (workflow !== undefined) this.#judgeOf(workflow, change, { before, after });
   }
@@ -332,8 +342,7 @@ export class Oracle implements StoreWitness {
     for (let at = 0; at < count; at += 1) {
       const was = slotStateAt(before.slots, at);
       const is = slotStateAt(after.slots, at);
-      if (hasEnded(was)) judgeEnded(at, before, after);
-      else if (!hasSameBytes(at, before, after))
+      if (!hasSameBytes(at, before, after))
         this.#noteAttempt(workflow, at, [readSlot(before.slots, at), readSlot(after.slots, at)]);
       if (was === is) continue;
       this.coverage.add(was, is);
@@ -356,36 +365,14 @@ export class Oracle implements StoreWitness {
   }
 
   #hides(where: string, textOf: () => string): void {
-    this.#check(() =>
+    this.check(() =>
       this.findings.hold('P12', !textOf().includes(canary), () => `${where} tells of an argument or result`),
     );
-  }
-
-  #check(judge: () => void): void {
-    try {
-      judge();
-    } catch (error) {
-      this.#fail(error instanceof Violation ? error : new Violation('P13', (error as Error).stack ?? String(error)));
-    }
   }
 
   #fail(violation: Violation): void {
     this.violation ??= violation;
   }
-}
-
-/** What has ended stands, with the text that was kept. */
-function judgeEnded(at: number, before: StoredRun, after: StoredRun): void {
-  if (!hasSameBytes(at, before, after))
-    same('P2', `step ${at}, which had ended,`, readSlot(after.slots, at), readSlot(before.slots, at));
-  if (before.kept.get(at) !== after.kept.get(at)) throw new Violation('P2', `step ${at}: its kept text changed`);
-}
-
-function hasSameBytes(at: number, before: StoredRun, after: StoredRun): boolean {
-  for (let byte = at * slotBytes; byte < (at + 1) * slotBytes; byte += 1) {
-    if (before.slots[byte] !== after.slots[byte]) return false;
-  }
-  return true;
 }
 
 function textOf(fields: object): string {

@@ -7,7 +7,7 @@ import { lateMs } from './judge-times.ts';
 import { attemptKey, type WorkflowCase } from './workflow-case.ts';
 
 /** A result whose notice does not come in time is left to the sweep. */
-const delaying = new RegExp(`${hindering.source}|^(HintLost|HintLate|SubscriberCut)`);
+export const delaying = new RegExp(`${hindering.source}|^(HintLost|HintLate|SubscriberCut)`);
 
 interface ResultSurroundings {
   readonly nowMs: () => number;

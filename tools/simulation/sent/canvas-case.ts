@@ -37,6 +37,8 @@ export class CanvasCase {
   sentAtMs = Infinity;
   /** When its Workflow first had a status. */
   shownAtMs = Infinity;
+  /** When it was first seen to have ended as it should, by its client or in the status of its Workflow. */
+  endedAtMs = Infinity;
   /** When a Redis lost all or the last part of its data since it was sent. */
   readonly lossesAtMs: number[] = [];
   /** Redis lost data before the first message of a task was sent. */
@@ -59,6 +61,12 @@ export class CanvasCase {
     const { isCancelled, failing, isRetried } = this.fate;
     if (isCancelled) return 'REVOKED';
     return failing === undefined || isRetried ? 'SUCCESS' : 'FAILURE';
+  }
+
+  /** Redis lost data after its end, and the operator has told that end again from its status alone. */
+  get isToldWithoutResult(): boolean {
+    const isFromStatus = /"exc_module": ?"arpeggio"/.test(this.heard.get(this.id) ?? '');
+    return isFromStatus && this.lossesAtMs.some((atMs) => atMs >= this.endedAtMs);
   }
 
   /** Redis lost data while only Redis knew of the canvas. */

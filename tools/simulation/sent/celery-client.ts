@@ -12,6 +12,7 @@ import { CanvasCase } from './canvas-case.ts';
 import { CanvasJudge } from '../oracle/canvas-judge.ts';
 import { drawSentCanvas, uuidBy } from './sent-canvas.ts';
 import type { SentSwarm } from './sent-swarm.ts';
+import type { WrittenCanvas } from './written-canvases.ts';
 
 const changes: Readonly<Record<ObjectlessRequest, object>> = {
   Workflow: {},
@@ -34,7 +35,9 @@ export class CeleryClient {
     this.#world = world;
     this.#sent = sent;
     this.#chance = world.chance.split('client');
-    const cases = Array.from({ length: sent.canvases }, (_, nth) => this.#draw(`c${nth}`));
+    const cases =
+      sent.written?.map((each) => this.#caseOf(each)) ??
+      Array.from({ length: sent.canvases }, (_, nth) => this.#draw(`c${nth}`));
     this.judge = new CanvasJudge(world, sent, cases);
   }
 
@@ -42,16 +45,34 @@ export class CeleryClient {
     fleet.executeSent = (called) => this.judge.execute(called);
     this.judge.begin();
     for (const each of this.judge.cases)
-      this.#world.timeline.in(this.#chance.between(1, 2_000), this.#actor, `sends ${each.name}`, () =>
-        this.#send(each),
+      this.#world.timeline.in(
+        this.#chance.between(1, this.#sent.isBurst ? 50 : 2_000),
+        this.#actor,
+        `sends ${each.name}`,
+        () => this.#send(each),
       );
+  }
+
+  #caseOf({ canvas, failing }: WrittenCanvas): CanvasCase {
+    return new CanvasCase(uuidBy(this.#chance), canvas, {
+      failing,
+      isRetried: false,
+      isCancelled: false,
+      isPromoted: false,
+    });
   }
 
   #draw(name: string): CanvasCase {
     const chance = this.#chance;
-    const { givenIds, failures, cancels, promotions } = this.#sent;
+    const { givenIds, failures, cancels, promotions, retries, isBurst } = this.#sent;
     const isCancelled = chance.happens(cancels);
-    const canvas = drawSentCanvas(chance, { name, givesIds: chance.happens(givenIds), isEndless: isCancelled });
+    const canvas = drawSentCanvas(chance, {
+      name,
+      givesIds: chance.happens(givenIds),
+      isEndless: isCancelled,
+      isWide: isBurst && !isCancelled,
+      retries,
+    });
     const failing = !isCancelled && chance.happens(failures) ? chance.pick(canvas.tasks).task : undefined;
     const isRetried = failing !== undefined && chance.happens(0.6);
     return new CanvasCase(uuidBy(chance), canvas, {

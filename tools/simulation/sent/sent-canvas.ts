@@ -9,6 +9,12 @@ export interface SentTask {
   /** JSON texts of what it must be called with: the result before it, and its own argument. */
   readonly args: readonly string[];
   readonly countdownSeconds: number | undefined;
+  /** The tasks that must have ended before it is sent. */
+  readonly needs: readonly string[];
+  /** So often it raises Celery's Retry. */
+  readonly retries: number;
+  /** It gets no result. Default no. */
+  readonly isImmutable?: boolean;
 }
 
 /** A canvas as a Celery client writes it, with what it must return. */
@@ -24,9 +30,18 @@ export interface CanvasWishes {
   readonly givesIds: boolean;
   /** It ends with a task that waits for days, so only a cancel ends it. */
   readonly isEndless: boolean;
+  /** It is a group or a chord of many tasks. */
+  readonly isWide: boolean;
+  /** How likely it is that a task raises Celery's Retry. */
+  readonly retries: number;
 }
 
-type Part = Pick<SentCanvas, 'text' | 'value'>;
+export interface Part extends Pick<SentCanvas, 'text' | 'value'> {
+  /** The tasks with which it ends. */
+  readonly last: readonly string[];
+}
+
+export type Handlers = Readonly<Partial<Record<'link' | 'link_error', Part>>>;
 
 /** Texts that a careless copy would change. */
 const values = ['1.0', '12345678901234567890', '{"b":1,"a":2}', `"${canary}-arg"`];
@@ -44,7 +59,8 @@ export function uuidBy(chance: Chance): string {
 /** Chains, groups and chords in the shapes whose values Celery and Arpeggio agree on. */
 export function drawSentCanvas(chance: Chance, wishes: CanvasWishes): SentCanvas {
   const draft = new Draft(chance, wishes);
-  return { ...draft.root(), tasks: draft.tasks };
+  const { text, value } = draft.root();
+  return { text, value, tasks: draft.tasks };
 }
 
 class Draft {
@@ -58,55 +74,81 @@ class Draft {
   }
 
   root(): Part {
-    const kind = this.#wishes.isEndless ? 'chain' : this.#chance.weighed({ task: 1, chain: 5, group: 1, chord: 2 });
+    const { isEndless, isWide } = this.#wishes;
+    const kind = isEndless
+      ? 'chain'
+      : this.#chance.weighed(
+          isWide ? { task: 0, chain: 0, group: 1, chord: 2 } : { task: 1, chain: 5, group: 1, chord: 2 },
+        );
     if (kind === 'task') return this.#task(undefined);
     if (kind === 'chord') return this.#chord(undefined);
     if (kind === 'chain') return this.#chain();
-    const members = this.#members(undefined);
-    return { text: signature('celery.group', 'group', `{"tasks":${members.text}}`), value: members.value };
+    return groupOf(this.#members(undefined));
   }
 
   #chain(): Part {
     const parts = [this.#task(undefined)];
-    const last = (): string | undefined => parts.at(-1)?.value;
+    const last = (): Part => parts.at(-1)!;
     for (let left = this.#chance.between(1, 2); left > 0; left -= 1)
       parts.push(this.#chance.happens(0.25) ? this.#chord(last()) : this.#task(last()));
     if (this.#wishes.isEndless) parts.push(this.#task(last(), 3 * 86_400));
-    return { text: signature('celery.chain', 'chain', `{"tasks":${listOf(parts).text}}`), value: last() ?? '' };
+    return chainOf(parts);
   }
 
-  #chord(input: string | undefined): Part {
+  #chord(input: Part | undefined): Part {
     const header = this.#members(input);
-    const body = this.#task(header.value);
-    const kwargs = `{"kwargs":{},"header":${header.text},"body":${body.text}}`;
-    return { text: signature('celery.chord', 'chord', kwargs), value: body.value };
+    return chordOf(header, this.#task(header));
   }
 
-  #members(input: string | undefined): Part {
-    return listOf(Array.from({ length: this.#chance.between(2, 3) }, () => this.#task(input)));
+  #members(input: Part | undefined): Part {
+    const length = this.#wishes.isWide ? this.#chance.between(7, 10) : this.#chance.between(2, 3);
+    return listOf(Array.from({ length }, () => this.#task(input)));
   }
 
-  #task(input: string | undefined, waitSeconds?: number): Part {
+  #task(input: Part | undefined, waitSeconds?: number): Part {
     const chance = this.#chance;
     const own = chance.pick(values);
     const task = `${this.#wishes.name}.t${this.tasks.length}`;
     const id = this.#wishes.givesIds ? uuidBy(chance) : undefined;
     const countdownSeconds = waitSeconds ?? (chance.happens(0.1) ? 2 : undefined);
-    const drawn = { task, id, args: input === undefined ? [own] : [input, own], countdownSeconds };
+    const retries = this.#wishes.retries > 0 && chance.happens(this.#wishes.retries) ? chance.between(1, 2) : 0;
+    const args = input === undefined ? [own] : [input.value, own];
+    const drawn = { task, id, args, countdownSeconds, needs: input?.last ?? [], retries };
     this.tasks.push(drawn);
-    const options = JSON.stringify({ task_id: id, countdown: countdownSeconds });
-    const text = `{"task":"${task}","args":[${own}],"kwargs":{},"options":${options},"subtask_type":null,"immutable":false}`;
-    return { text, value: valueOf(drawn) };
+    return partOf(drawn);
   }
+}
+
+/** Its own argument is its last one. */
+export function partOf(call: SentTask, handlers: Handlers = {}): Part {
+  const { task, id, args, countdownSeconds, isImmutable = false } = call;
+  const lists = Object.entries(handlers).map(([key, part]) => [key, [JSON.parse(part.text) as unknown]] as const);
+  const options = JSON.stringify({ task_id: id, countdown: countdownSeconds, ...Object.fromEntries(lists) });
+  const text = `{"task":"${task}","args":[${args.at(-1)}],"kwargs":{},"options":${options},"subtask_type":null,"immutable":${isImmutable}}`;
+  return { text, value: valueOf(call), last: [task] };
+}
+
+export function chainOf(parts: readonly Part[]): Part {
+  return { ...parts.at(-1)!, text: signature('celery.chain', 'chain', `{"tasks":${listOf(parts).text}}`) };
+}
+
+export function groupOf(members: Part): Part {
+  return { ...members, text: signature('celery.group', 'group', `{"tasks":${members.text}}`) };
+}
+
+export function chordOf(header: Part, body: Part): Part {
+  const kwargs = `{"kwargs":{},"header":${header.text},"body":${body.text}}`;
+  return { ...body, text: signature('celery.chord', 'chord', kwargs) };
 }
 
 function signature(task: string, type: string, kwargs: string): string {
   return `{"task":"${task}","args":[],"kwargs":${kwargs},"options":{},"subtask_type":"${type}","immutable":false}`;
 }
 
-function listOf(parts: readonly Part[]): Part {
+export function listOf(parts: readonly Part[]): Part {
   return {
     text: `[${parts.map(({ text }) => text).join(',')}]`,
     value: `[${parts.map(({ value }) => value).join(',')}]`,
+    last: parts.flatMap(({ last }) => last),
   };
 }

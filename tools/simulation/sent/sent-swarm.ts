@@ -1,12 +1,23 @@
+import { canvasDefaults } from '#core/resources/task-queue.ts';
 import type { Chance } from '../kernel/chance.ts';
 import type { FaultKind } from '../kernel/faults.ts';
+import { replaced } from '../replaced.ts';
+import type { WrittenCanvas } from './written-canvases.ts';
 
 /** What a world is like in which a Celery client sends canvases. */
 export interface SentSwarm {
   readonly canvases: number;
   /** `canvases.workflowAfter` of the TaskQueue. Undefined: each canvas gets its Workflow at once. */
   readonly workflowAfterMs: number | undefined;
-  readonly maxRunning: number;
+  readonly maxRunning: number | undefined;
+  /** Stands for the default bound on live Workflows, which is too high for a world. Absent: the product's. */
+  readonly usualPlaces?: number;
+  /** The canvases come at once and have wide groups, so together they want more than the window allows. */
+  readonly isBurst: boolean;
+  /** How likely it is that a task raises Celery's Retry. */
+  readonly retries: number;
+  /** The client sends these, and draws none. */
+  readonly written?: readonly WrittenCanvas[];
   /** How likely each of these is, for a canvas. */
   readonly givenIds: number;
   readonly failures: number;
@@ -22,6 +33,11 @@ interface Drawn {
 /** So long that no task of a world takes it, whatever goes wrong. */
 export const neverMs = 24 * 3_600_000;
 
+/** Lowers the product's default to `usualPlaces`. The function that it returns brings it back. */
+export function withUsualPlaces(sent: SentSwarm | undefined): () => void {
+  return replaced(canvasDefaults as { maxRunning: number }, 'maxRunning', (real) => sent?.usualPlaces ?? real);
+}
+
 /** The same faults, workers and servers, with canvases of a Celery client in place of a user's Workflows. */
 export function withSentCanvases<Swarm extends Drawn>(chance: Chance, drawn: Swarm): Swarm {
   const sent: SentSwarm = {
@@ -32,6 +48,11 @@ export function withSentCanvases<Swarm extends Drawn>(chance: Chance, drawn: Swa
     failures: chance.pick([0, 0.3]),
     cancels: chance.pick([0, 0, 0.4]),
     promotions: chance.pick([0, 0.5]),
+    retries: chance.pick([0, 0.2]),
+    isBurst: false,
+    ...(chance.happens(0.3) && { maxRunning: undefined }),
+    ...(chance.happens(0.1) && { isBurst: true, canvases: 4, maxRunning: undefined }),
+    ...(chance.happens(0.12) && { usualPlaces: 1, canvases: 4, maxRunning: undefined, workflowAfterMs: undefined }),
   };
   // A greedy task fails for good, and the other worlds judge a broker that is away for minutes.
   for (const kind of ['TaskGreedy', 'BrokerAway'] as const) drawn.strengths.delete(kind);

@@ -1,0 +1,55 @@
+import { saysEnded } from '#core/celery/result-meta.ts';
+import { tickMs } from '#core/workflow/state/slots.ts';
+import type { CanvasCase, Pushed } from '../sent/canvas-case.ts';
+import type { Surroundings } from '../surroundings.ts';
+import { lateMs } from './judge-times.ts';
+import { delaying } from './result-judge.ts';
+import { usualWindow } from './window-size.ts';
+
+/** P15, P32 and P39 for canvases of a Celery client, from when results are stored and messages reach their queue. */
+export class SentTimes {
+  readonly #world: Surroundings;
+  readonly #cases: readonly CanvasCase[];
+  /** By the id of a message: when an end was first stored under it. */
+  readonly #endedAtMs = new Map<string, number>();
+
+  constructor(world: Surroundings, cases: readonly CanvasCase[]) {
+    [this.#world, this.#cases] = [world, cases];
+  }
+
+  stored(id: string, text: string): void {
+    if (saysEnded(text) && !this.#endedAtMs.has(id)) this.#endedAtMs.set(id, this.#world.timeline.nowMs);
+  }
+
+  /** Call it with the first message of a task. */
+  judge(sent: CanvasCase, { task: name, round, atMs }: Pushed): void {
+    const { oracle, swarm } = this.#world;
+    const task = sent.canvas.tasks.find((each) => each.task === name);
+    if (task === undefined) return;
+    const needed = task.needs.map((need) => this.#endsOf(sent, need));
+    const waitMs = (task.countdownSeconds ?? 0) * 1_000;
+    const fromMs = Math.max(sent.sentAtMs, ...needed.map((ends) => Math.min(...ends)));
+    oracle.hold('P5', fromMs <= atMs, () => `${name} was sent before all that it needs had ended`);
+    const earlyMs = fromMs + waitMs - atMs;
+    oracle.hold('P15', earlyMs <= tickMs + swarm.latencyMs, () => `${name} was sent ${earlyMs} ms too early`, {
+      EarlyAfterSlowCall: oracle.aftermath.touches(/^(Slow|AnswerLost|OperatorPause)/, sent.sentAtMs),
+    });
+    // When a canvas leaves its queue depends on its bounds, and when it is retried on its user.
+    if (needed.length === 0 || round > 0) return;
+    const readyMs = Math.max(...needed.flat());
+    const overMs = atMs - readyMs - waitMs;
+    oracle.hold('P32', overMs <= 2 * lateMs(swarm), () => `${name} was sent ${overMs} ms after its time`, {
+      LateAfterFault: oracle.aftermath.touches(delaying, readyMs),
+      QueueFull: this.#inFlightSince(readyMs + waitMs) >= usualWindow(1),
+    });
+  }
+
+  #endsOf({ pushed }: CanvasCase, task: string): readonly number[] {
+    return pushed.flatMap((each) => (each.task === task ? (this.#endedAtMs.get(each.id) ?? []) : []));
+  }
+
+  #inFlightSince(sinceMs: number): number {
+    const all = this.#cases.flatMap(({ pushed }) => pushed);
+    return all.filter(({ id }) => (this.#endedAtMs.get(id) ?? Infinity) >= sinceMs).length;
+  }
+}

@@ -1,0 +1,26 @@
+import type { Chance } from '../kernel/chance.ts';
+import type { FaultKind } from '../kernel/faults.ts';
+import type { Swarm } from '../swarm.ts';
+
+/** Of the worlds with canvases. A small run lives for a moment, so other faults seldom meet one. */
+export const shareAimed = 0.4;
+
+const strengths = {
+  ...{ OperatorCrash: 2, OperatorPause: 2, TwoLeaders: 3, AnswerLost: 0.05, RequestLost: 0.05 },
+  ...{ RedisRestart: 2, RedisFull: 2, RedisWiped: 1, RedisFailover: 2, RedisTailLost: 2 },
+} as const satisfies Partial<Record<FaultKind, number>>;
+
+export type AimedKind = keyof typeof strengths;
+
+export function drawAimed(chance: Chance): readonly AimedKind[] {
+  return Array.from({ length: chance.between(1, 3) }, () => chance.pick(Object.keys(strengths) as AimedKind[]));
+}
+
+/** Only these faults, in the seconds in which the canvases run. */
+export function withAimedFaults(drawn: Swarm, kinds: readonly AimedKind[]): Swarm {
+  return {
+    ...drawn,
+    strengths: new Map(kinds.map((kind) => [kind, strengths[kind]])),
+    ...{ disastersFromMs: 700, faultsEndMs: 6_000, taskMs: 300, operators: 2 },
+  };
+}
