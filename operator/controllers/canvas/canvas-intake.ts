@@ -93,7 +93,7 @@ export class CanvasIntake {
     if (waiting.length < most || !isTight(this.#bounds.get(key), room)) this.#bounds.delete(key);
     if (waiting.length === 0) return this.#awaitMessage(pass, room);
     if (taken.includes('Waits')) return { requeueAfterMs: lookAgainMs };
-    return { requeueAfterMs: makesObjects(queue, room) || waiting.length === MOST_CANVASES ? 0 : gatherMs };
+    return { requeueAfterMs: makesObjects(queue, room) ? 0 : restAfter(waiting.length) };
   }
 
   #awaitMessage(pass: Pass, room: Room): Requeue | undefined {
@@ -140,6 +140,11 @@ export class CanvasIntake {
     const waiting = (reading?.waiting.get(wireNameOf(queue)) ?? 0) + inner.handedOut.count;
     return waiting === 0 ? undefined : { requeueAfterMs: lookAgainMs };
   }
+}
+
+/** The sender of a lone canvas may wait for its end and then send the next, which must not wait for company. */
+function restAfter(taken: number): number {
+  return taken === 1 || taken === MOST_CANVASES ? 0 : gatherMs;
 }
 
 function mostAtOnce(queue: TaskQueue, room: Room): number {
