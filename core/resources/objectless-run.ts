@@ -18,6 +18,8 @@ export interface ObjectlessRun extends Workflow {
     readonly isWanted?: boolean;
     /** It was promised a Workflow, and gets that when its queue has a place for one or when it has ended. */
     readonly isOwed?: boolean;
+    /** The `status.rev` of an end that its client was told before the run came back for its Workflow. */
+    readonly toldRev?: number | undefined;
     /** Never stored: this is how a reader sees a live small run, whose slots stand in its record. */
     readonly isSmall?: true;
   };

@@ -74,7 +74,8 @@ export class WorkflowGrants {
       // A version that knows no owed runs may have dropped this one.
       if (ended === undefined) await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
       if (ended === undefined || isLive(ended)) return;
-      await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Restore', run: wanted(ended) }));
+      const run = wanted({ ...ended, objectless: { ...ended.objectless, toldRev: ended.status?.rev } });
+      await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Restore', run }));
     };
     await Promise.all(names.slice(0, Math.max(0, room)).map(pay));
   }

@@ -174,6 +174,16 @@ describe('behind runs that have all Workflows of their queue', () => {
     await expect.poll(condition).toBe('True NoneHeld');
   });
 
+  test('a result that its client has forgotten does not come back with the Workflow', async () => {
+    const { send, untilState, resultOf } = client();
+    const id = await send(call('open'));
+    await untilState(id, 'SUCCESS');
+    await redis.client().del(`celery-task-meta-${id}`);
+    await untilWorkflow(id, 'Succeeded');
+    await untilState(await send(call('open')), 'SUCCESS');
+    expect(await resultOf(id)).toEqual({});
+  });
+
   test('a run gets its Workflow when a place is free, also from the next leader', async () => {
     const { send, untilState } = client();
     const [first, second] = [await send(long('first')), await send(call('second'))];

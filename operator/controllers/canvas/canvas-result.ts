@@ -38,6 +38,8 @@ export class CanvasResultController implements Controller {
   readonly #deps: CanvasResultDeps;
   /** What was stored last, by the key of the Workflow. */
   readonly #told = new Map<string, string>();
+  /** The revisions of ends that were told before their runs got Workflows. */
+  readonly #toldRevs = new Map<string, number>();
   readonly #doubtfulUntilMs = new Map<string, number>();
   /** Workflows that are gone, and whose client may not know their end yet. */
   readonly #deleted = new Map<string, Workflow>();
@@ -63,6 +65,7 @@ export class CanvasResultController implements Controller {
     this.#deleted.delete(key);
     if (workflow !== undefined) return this.#show(key, workflow);
     this.#told.delete(key);
+    this.#toldRevs.delete(key);
     this.#doubtfulUntilMs.delete(key);
     return undefined;
   }
@@ -82,10 +85,18 @@ export class CanvasResultController implements Controller {
     if (ports === undefined) return undefined;
     await this.#cancelIfRevoked(workflow, canvas);
     if (isNewObjectless(workflow)) return undefined;
-    const text = isUnread(workflow) ? undefined : await this.#textOf(workflow, canvas, ports);
+    const text = this.#isSilent(key, workflow) ? undefined : await this.#textOf(workflow, canvas, ports);
     const again = text === undefined ? undefined : await this.#tell(workflow, { id: canvas.taskId, text }, ports);
     if (again === undefined && !isLive(workflow)) await this.#deps.objectless.settle(workflow);
     return again;
+  }
+
+  /** A run that gets its Workflow after its end does not tell that again: the client may have forgotten the result. */
+  #isSilent(key: string, workflow: Workflow): boolean {
+    const toldRev = isObjectless(workflow) ? workflow.objectless.toldRev : undefined;
+    if (toldRev !== undefined) this.#toldRevs.set(key, toldRev);
+    const wasTold = !isLive(workflow) && (this.#toldRevs.get(key) ?? -1) === workflow.status?.rev;
+    return isUnread(workflow) || (wasTold && !this.#doubtfulUntilMs.has(key));
   }
 
   async #tell(
