@@ -2,8 +2,8 @@ import type { TaskMessage } from './task-message.ts';
 
 const lineage = /"(?:parent_id|root_id)":\s*"([^"\\]{1,255})"/g;
 
-/** The first steps name the sender. Their callbacks may stand before them in the text. */
-const mostIds = 32;
+/** The first steps name the sender. Their callbacks, and arguments with such keys, may stand before them in the text. */
+const mostIds = 1_000;
 
 /**
  * The ids of tasks that may have sent a canvas, themselves or through others. `send_task` names them in the headers, and

@@ -19,12 +19,12 @@ const decompressors: ReadonlyMap<string, Decompress> = new Map<string, Decompres
   ['application/zstd', zstdDecompressSync],
 ]);
 
-/** Decompresses text that kombu compressed as this type. Returns undefined when that is not possible. */
-export function decompressedText(type: string, bytes: Buffer): string | undefined {
+/** Decompresses text that kombu compressed as this type. Returns undefined when that is not possible within `mostBytes`. */
+export function decompressedText(type: string, bytes: Buffer, mostBytes = MOST_BYTES): string | undefined {
   const decompress = decompressors.get(type);
   if (decompress === undefined) return undefined;
   try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(decompress(bytes, { maxOutputLength: MOST_BYTES }));
+    return new TextDecoder('utf-8', { fatal: true }).decode(decompress(bytes, { maxOutputLength: mostBytes }));
   } catch {
     return undefined;
   }

@@ -67,6 +67,7 @@ export class RunEngine {
    * open.
    */
   #untaken: Set<string> | undefined;
+  #host: Host | undefined;
   #guests: GuestRuns | undefined;
   #isClosed = false;
 
@@ -105,14 +106,14 @@ export class RunEngine {
   }
 
   get host(): Host {
-    return {
+    return (this.#host ??= {
       ...this.#ports,
       ...{ window: this.#window, givenIds: this.#givenIds, storeClock: this.#storeClock, shards: this.#shards },
       listeningFor: (router) => this.#listening.listeningFor(router),
       hasRun: (uid) => this.has(uid),
       welcome: (guests) => (this.#guests = guests),
       sweepSoon: () => this.#listening.sweepSoon(),
-    };
+    });
   }
 
   /** Takes all shards, also from another operator, and begins to listen for results. Throws `RunStoreUnavailable`. */

@@ -308,6 +308,11 @@ test('on RabbitMQ a run stays small through a retry and a change of leader, and 
     await transport.publish(texts.map((text) => ({ queue: 'patient', priority: 0, text })));
     await expect.poll(() => there.tasksOf(id)).toEqual(['Running']);
     await expect.poll(() => there.tasksOf(other)).toEqual(['Running']);
+    // A run whose message may be unconfirmed would go to the engine.
+    const records = () => there.store.readSmall([nameOf(id), nameOf(other)]);
+    await expect
+      .poll(async () => (await records()).map((each) => each?.state.includes('"outbox"')))
+      .toEqual([false, false]);
     await changeLeader();
     for (const gate of ['amqp', 'amqp-twice']) lab.open(gate);
     await expect.poll(() => there.hasEndedSmall(id)).toBe(true);

@@ -31,7 +31,7 @@ export class CanvasIntake {
   readonly #deps: ControllerDeps;
   readonly #loads: CanvasLoads;
   readonly #wake: (key: string) => void;
-  readonly #memory = { made: new Set<string>(), noted: new Set<string>() };
+  readonly #memory = { made: new Set<string>(), tried: new Set<string>(), noted: new Set<string>() };
   readonly #inner = new Map<string, InnerCanvases>();
   readonly #bounds = new Map<string, CanvasBound>();
   readonly #blockedUntilMs = new Map<string, number>();

@@ -46,12 +46,20 @@ export function noLoad(): Load {
 /** `Inner` canvases begin on the place of their sender's run, and may fill the engine's bounds a second time. */
 export function roomOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'): Room {
   const { objects, objectless, small } = loads;
-  const { maxRunning = Infinity } = queue.spec.canvases ?? {};
+  const { maxRunning = Infinity, workflowAfter } = queue.spec.canvases ?? {};
   const runs = kind === 'Inner' ? Infinity : maxRunning - objects.running - objectless.running - small.running;
   const { engineRuns, bound } = engineRoomOf(loads, kind === 'Inner' ? 2 : 1);
   const lacksMemory = objects.unadmitted + objectless.unadmitted > 0 || small.isCrowded;
   const places = Math.min(engineRuns, placesOf(queue, loads, lacksMemory));
-  return { runs, engineRuns, places, bound: runs <= 0 ? 'MaxRunning' : bound, lacksMemory };
+  // Such a queue promises each canvas its Workflow before its first task, so no small run may pass a full engine.
+  const needsEngine = maxRunning !== Infinity && workflowAfter === undefined;
+  return {
+    runs: needsEngine ? Math.min(runs, engineRuns) : runs,
+    engineRuns,
+    places,
+    bound: runs <= 0 ? 'MaxRunning' : bound,
+    lacksMemory,
+  };
 }
 
 function engineRoomOf({ objects, objectless }: Loads, times: number): Pick<Room, 'engineRuns' | 'bound'> {

@@ -67,6 +67,14 @@ export class InnerCanvases {
     if (this.#deps.timers.nowMs() < this.#dueMs) return [];
     await this.#search(queue);
     if (this.#found.size === 0) return [];
+    const { timers } = this.#deps;
+    const beganMs = timers.nowMs();
+    const chosen = this.#choose(queue, most);
+    this.#dueMs = Math.max(this.#dueMs, timers.nowMs() + (timers.nowMs() - beganMs) * restFactor);
+    return chosen;
+  }
+
+  #choose(queue: TaskQueue, most: number): readonly FoundMessage[] {
     const isGoing = runningIn(queue.metadata.namespace, this.#deps);
     this.#lent.collect(isGoing);
     const chosen: FoundMessage[] = [];
@@ -119,8 +127,8 @@ export class InnerCanvases {
 
   #judge(message: FoundMessage, { metadata: { namespace, name } }: TaskQueue): void {
     const { text } = message;
-    if (text === '') this.#hasSkipped = true;
-    const own = sendingRunsOf(text, namespace, this.#deps).filter(({ queue }) => queue === name);
+    const onSkipped = (): void => void (this.#hasSkipped = true);
+    const own = sendingRunsOf(text, namespace, this.#deps, onSkipped).filter(({ queue }) => queue === name);
     if (own.length === 0) return;
     this.forget(text);
     this.#found.set(text, { message, lenders: own.map((run) => run.name) });
@@ -148,9 +156,11 @@ function stateAfter(hasRead: boolean, hasRoom: boolean, isWorn: boolean): 'More'
 
 function runningIn(namespace: string, { objectless, reflectors }: Deps): (name: string) => boolean {
   const expected = new Set(reflectors.workflows.expected.list().map(keyOf));
-  return (name) => {
+  const known = new Map<string, boolean>();
+  const look = (name: string): boolean => {
     const key = `${namespace}/${name}`;
     const workflow = objectless.workflowAt(key);
     return workflow === undefined ? expected.has(key) || objectless.runsSmall(key) : isRunning(workflow);
   };
+  return (name) => known.get(name) ?? known.set(name, look(name)).get(name) === true;
 }

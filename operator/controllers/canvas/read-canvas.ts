@@ -99,9 +99,18 @@ export function idsOfMessage(text: string): IdsInCanvas {
   }
 }
 
-/** The ids of the tasks that may have sent a canvas. Empty for a message that is unreadable, or would take too long. */
-export function sendersOfMessage(text: string): readonly string[] {
-  const message = text.length > limits.fetchedBytes ? undefined : decodeTaskMessage(text, inflate);
+/**
+ * The ids of the tasks that may have sent a canvas. Of a message that would take long, it has those in the headers at most,
+ * and calls `onSkipped`.
+ */
+export function sendersOfMessage(text: string, onSkipped: () => void = () => undefined): readonly string[] {
+  const inflateShort = (type: string, body: string): string => {
+    const inflated = decompressedText(type, Buffer.from(body, 'base64'), longFrom);
+    if (inflated === undefined) onSkipped();
+    return inflated ?? '[[], {}]';
+  };
+  const message = text === '' || text.length > limits.fetchedBytes ? undefined : decodeTaskMessage(text, inflateShort);
+  if (message === undefined) onSkipped();
   return message?.ok === true ? sendersOf(message.value) : [];
 }
 

@@ -14,8 +14,13 @@ export interface SendingRun {
 }
 
 /** The live runs of a namespace whose tasks may have sent this message, themselves or through others. */
-export function sendingRunsOf(text: string, namespace: string, deps: Deps): readonly SendingRun[] {
-  return sendersOfMessage(text).flatMap((id) => runOfTask(id, namespace, deps) ?? []);
+export function sendingRunsOf(
+  text: string,
+  namespace: string,
+  deps: Deps,
+  onSkipped?: () => void,
+): readonly SendingRun[] {
+  return sendersOfMessage(text, onSkipped).flatMap((id) => runOfTask(id, namespace, deps) ?? []);
 }
 
 function runOfTask(id: string, namespace: string, { engines, objectless }: Deps): SendingRun | undefined {

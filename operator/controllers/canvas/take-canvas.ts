@@ -37,6 +37,8 @@ export interface Intake extends CanvasPorts {
    * somebody has deleted them since.
    */
   readonly made: Set<string>;
+  /** Names of Workflows that the API server may have made without saying so. Their canvases must not begin without them. */
+  readonly tried: Set<string>;
   /** The warnings that TaskQueues have shown for canvases without a Workflow. */
   readonly noted: Set<string>;
   /**
@@ -59,23 +61,26 @@ const longestWhy = 900;
 export async function takeCanvases(
   queue: TaskQueue,
   waiting: readonly WaitingMessage[],
-  { deps, made, noted, left, ...ports }: Intake,
+  { deps, made, tried, noted, left, ...ports }: Intake,
 ): Promise<readonly Taken[]> {
   const readings = await readSome(waiting, { queue, deps, ports }, left.isEngineFull);
   const take = async (reading: CanvasReading | undefined, message: WaitingMessage): Promise<Taken> => {
     if (reading === undefined) return 'Waits';
     if (reading.is === 'Unreadable') return refuseUnreadable(ports, { waiting: message, error: reading.error });
     const name = `${queue.metadata.namespace}/${workflowNameOf(reading.id)}`;
-    const place = { queue, deps, noted, left, text: message.text };
+    const place = { queue, deps, tried, noted, left, text: message.text };
     const end = reading.is === 'End' ? reading.end : made.has(name) ? undefined : await keep(reading, place);
     if (end === 'NoRoom') return end;
     if (end === undefined) made.add(name);
     else await tellEnd(reading.id, end, place, ports);
     await message.remove();
-    made.delete(name);
+    for (const names of [made, tried]) names.delete(name);
     return end === undefined ? 'Workflow' : 'Ended';
   };
-  return Promise.all(waiting.map((message, at) => take(readings[at], message)));
+  const taking = waiting.map((message, at) => take(readings[at], message));
+  // After a failure the next pass reads the same messages, and must not meet this one.
+  await Promise.allSettled(taking);
+  return Promise.all(taking);
 }
 
 async function tellEnd(id: string, end: CanvasEnd, place: StorePlace, ports: CanvasPorts): Promise<void> {
@@ -111,7 +116,7 @@ interface Place {
   readonly deps: ControllerDeps;
 }
 
-type StorePlace = Place & Pick<Intake, 'noted' | 'left'> & { readonly text: string };
+type StorePlace = Place & Pick<Intake, 'tried' | 'noted' | 'left'> & { readonly text: string };
 
 /** Undefined if the run is stored, and the end of the canvas if it can have none. */
 type Kept = CanvasEnd | 'NoRoom' | undefined;
@@ -125,7 +130,7 @@ async function keep(reading: Wanted, place: StorePlace): Promise<Kept> {
 async function store(read: Wanted, place: StorePlace): Promise<Kept> {
   const { queue, deps, left, text } = place;
   const isPromised = isPromisedWorkflow(read, queue);
-  const isWanted = isPromised && takePlace(left);
+  const isWanted = isPromised && takePlace(keyOf(read.wanted), place);
   const reading = markedIfInner(read, isWanted, place);
   const { wanted, notes, apart, small } = reading;
   // A message may be read again when the run that began without a Workflow has ended.
@@ -138,8 +143,8 @@ async function store(read: Wanted, place: StorePlace): Promise<Kept> {
   return undefined;
 }
 
-function takePlace(left: Intake['left']): boolean {
-  if (left.places <= 0) return false;
+function takePlace(key: string, { left, tried }: StorePlace): boolean {
+  if (left.places <= 0 && !tried.has(key)) return false;
   left.places -= 1;
   return true;
 }
@@ -198,8 +203,12 @@ function isNews(noted: Set<string>, kind: string, text: string): boolean {
 }
 
 /** Creates the Workflow, if a pass before has not done so. Resolves to the end of the canvas if it can have none. */
-async function create({ id, wanted, notes }: Wanted, { queue, deps }: Place): Promise<CanvasEnd | undefined> {
+async function create(
+  { id, wanted, notes }: Wanted,
+  { queue, deps, tried }: StorePlace,
+): Promise<CanvasEnd | undefined> {
   const { client, reflectors } = deps;
+  tried.add(keyOf(wanted));
   try {
     const created = await createObject<Workflow>(client, resources.workflows, wanted);
     reflectors.workflows.expected.add(created);

@@ -30,6 +30,7 @@ async function taking(readings: readonly CanvasReading[]) {
       deps,
       left: { places: 100, isEngineFull: false },
       made: new Set(),
+      tried: new Set(),
       noted: new Set(),
       results: new MemoryResultStore(),
     },
@@ -57,6 +58,35 @@ test('a refused canvas is logged each time, and shown once as an Event', async (
   expect(taken).toEqual(['Ended', 'Ended']);
   expect(logged).toMatchObject([{ taskId: 'sent' }, { taskId: 'sent' }]);
   expect(events).toMatchObject([{ reason: 'CanvasRefused', message: expect.stringContaining('countdown') as string }]);
+});
+
+test('a canvas whose Workflow may have been made does not begin without it when the places are gone', async () => {
+  const [created, added]: [unknown[], unknown[]] = [[], []];
+  const call = (request: unknown) => Promise.reject(new Error(`no answer to call ${created.push(request)}`));
+  const deps = {
+    nowMs: () => 0,
+    client: { call },
+    objectless: {
+      has: () => false,
+      knows: () => Promise.resolve(false),
+      add: (_: unknown, run: unknown) => added.push(run),
+    },
+    reflectors: { workflows: { get: () => undefined, expected: { list: () => [] } } },
+  };
+  const reading = readCanvas(runMessage(sig('a')), canvasFacts);
+  const intake = {
+    ...{ deps, made: new Set(), tried: new Set(), noted: new Set(), reader: { forget: () => undefined } },
+    taskOptions: { readWith: () => Promise.resolve({ reading: { reading, undeclared: [] } }) },
+  };
+  const message: WaitingMessage = { text: '', remove: () => Promise.resolve(), bury: () => Promise.resolve() };
+  for (const places of [1, 0]) {
+    const pass = takeCanvases(queue, [message], {
+      ...intake,
+      left: { places, isEngineFull: false },
+    } as unknown as Intake);
+    await expect(pass).rejects.toThrow('no answer');
+  }
+  expect([created.length, added]).toEqual([2, []]);
 });
 
 test('a short message counts as large if its canvas is', () => {
