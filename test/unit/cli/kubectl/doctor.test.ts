@@ -28,3 +28,25 @@ test('queues that cannot be listed do not pass as healthy', async () => {
 test('-A examines the pools of all namespaces', async () => {
   expect(await findings('v1alpha1/workerpools', { allNamespaces: true })).toMatch(/Unknown +pools/);
 });
+
+test.each([
+  { reason: 'MaxRunning', line: /Good +queue\/flows: .*holds canvases back: the bound\n.*"maxRunning":10/ },
+  { reason: 'TooManyRuns', line: /Bad +queue\/flows: .*holds canvases back: the bound/ },
+  { reason: 'OperatorFull', line: /Bad +queue\/flows: .*holds canvases back: the bound/ },
+])('a queue that holds canvases back with $reason is named', async ({ reason, line }) => {
+  const conditions = [
+    { type: 'Ready', status: 'True', reason: 'Ready', message: '' },
+    { type: 'TakesCanvases', status: 'False', reason, message: 'the bound' },
+  ];
+  const queue = {
+    metadata: { name: 'flows', namespace: 'ml' },
+    spec: { connection: 'arpeggio', canvases: { maxRunning: 5 } },
+    status: { conditions, waiting: reason === 'OperatorFull' ? 0 : 3 },
+  };
+  const answer = ({ path }: KubeRequest): object => listOf(path.endsWith('/taskqueues') ? [queue] : []);
+  const forbidden = (request: KubeRequest): object => {
+    if (/apiservices|reviews/.test(request.path)) throw new KubeError('Forbidden', 'you may not');
+    return answer(request);
+  };
+  expect((await performed(examine, { answer: forbidden })).out).toMatch(line);
+});
