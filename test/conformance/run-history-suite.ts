@@ -19,11 +19,14 @@ export function partsOf({ uid, endedAtMs, workflow = 'nightly' }: Ended) {
   return { summary, details: { failures: [], steps: [], spec: { task: uid, at: endedAtMs } } };
 }
 
-export async function addToPlace(place: HistoryPlace, run: Ended, maxRuns = 2_000): Promise<void> {
-  const { endedAtMs, seconds, isCopied = false } = run;
-  const timed = seconds === undefined ? undefined : { shape: 's', times: { seconds, ends: {} } };
-  const bounds = { maxRuns, maxAgeMs: 30 * day };
-  await addPastRuns(place, [{ ...partsOf(run), endedAtMs, timed, isCopied }], bounds);
+/** Several runs are added in one call. */
+export async function addToPlace(place: HistoryPlace, ended: Ended | readonly Ended[], maxRuns = 2_000): Promise<void> {
+  const runs = [ended].flat().map((run) => {
+    const { endedAtMs, seconds, isCopied = false } = run;
+    const timed = seconds === undefined ? undefined : { shape: 's', times: { seconds, ends: {} } };
+    return { ...partsOf(run), endedAtMs, timed, isCopied };
+  });
+  await addPastRuns(place, runs, { maxRuns, maxAgeMs: 30 * day });
 }
 
 export async function uidsIn(store: HistoryStore, most = 500): Promise<readonly string[]> {

@@ -28,6 +28,24 @@ describe('the history in Redis', () => {
     expect((await readPastTimes(place('times'), 's')).map(({ seconds }) => seconds)).toEqual([9, 6]);
   });
 
+  test('has of several runs in one call what it would have of one after the other', async () => {
+    const runs = Array.from({ length: 250 }, (_, at) => ({
+      ...{ uid: `run-${1_000 + (at === 249 ? 247 : at)}`, endedAtMs: (at === 0 ? 1 : 40) * day + at },
+      ...{ isCopied: at % 2 === 1, ...(at % 3 === 0 && { seconds: at + 1 }) },
+    }));
+    await addToPlace(place('together'), runs, 5);
+    for (const run of runs) await addToRedis('singly', run, 5);
+    const kept = async (name: string) => {
+      const store = redisHistoryStore(place(name));
+      const [page, { names }] = [await store.pageAfter(undefined, 500), await readUncopied(place(name), 500)];
+      const details = await Promise.all(runs.map(({ uid }) => store.details(uid)));
+      return { page, details, times: await readPastTimes(place(name), 's'), uncopied: names.toSorted() };
+    };
+    const together = await kept('together');
+    expect(together.page.map(({ uid }) => uid)).toEqual(['run-1247', 'run-1248', 'run-1246', 'run-1245', 'run-1244']);
+    expect(together).toEqual(await kept('singly'));
+  });
+
   test('notes no more runs for a PostgreSQL that is away than it keeps, however often they end', async () => {
     const endedAtMs = 1_798_000_000_001;
     for (const [at, uid] of ['a', 'a', 'b', 'c', 'd', 'd'].entries())

@@ -146,6 +146,11 @@ export class MemoryRunStore implements RunStore {
     return this.#registry.get(run48) ?? this.#ended.get(run48);
   }
 
+  /** Keeps other runs from getting the 48 bits of a run that is stored elsewhere. */
+  reserve({ uid, run48 }: RunKey): void {
+    this.#ended.set(run48, uid);
+  }
+
   /** Stores a run that has ended without having been here. */
   keepEnded({ uid, run48 }: RunKey, run: StoredRun): void {
     this.#runs.set(uid, { ...run, run48 });
