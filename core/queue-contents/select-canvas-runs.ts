@@ -14,6 +14,8 @@ export interface CanvasRunSelection {
   readonly shelves: readonly RunShelf[];
   /** Whether no small run can be wanted. There may be a hundred thousand. */
   readonly skipsSmall: boolean;
+  /** A piece of an id that is searched for, in lower case. A small run can have that only in its name or id. */
+  readonly smallWith: string | undefined;
   /** The name of the only run that can be wanted, if there is one. */
   readonly name: string | undefined;
   readonly isWanted: (run: CanvasRun) => boolean;
@@ -23,6 +25,9 @@ const known = ['state', 'ended', 'queue', 'text', 'metadata.name', 'metadata.nam
 
 /** In every other state, the engine has the run or it has ended. */
 const smallStates = ['Running', 'Finalizing'];
+
+/** Hex digits that are neither a word nor a date. */
+const startOfId = /^(canvas-)?(?=.*\d)[\da-f]{6}[-\da-f]*$/;
 
 /** Reads the selectors of a list. Fails with a sentence. */
 export function canvasRunSelectionOf(
@@ -45,6 +50,12 @@ export function canvasRunSelectionOf(
   return ok({
     shelves: runShelves.filter((shelf) => mayHave[shelf]),
     skipsSmall: !smallStates.some((state) => isSelected({ ended: 'false', state }, [...ends, ...states])),
+    smallWith: fields
+      .flatMap(({ key, operator, values }) =>
+        key === 'text' && operator === 'In' && values.length === 1 ? values : [],
+      )
+      .map((word) => word.toLowerCase())
+      .find((word) => startOfId.test(word)),
     name: fields.find(
       ({ key, operator, values }) => key === 'metadata.name' && operator === 'In' && values.length === 1,
     )?.values[0],

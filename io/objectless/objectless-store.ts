@@ -36,6 +36,8 @@ export interface ShelfPage {
   readonly most: number;
   /** Leaves the small runs out, each of which has to be planned to be listed. Default false. */
   readonly skipsSmall?: boolean;
+  /** Leaves out the small runs whose head lacks this text, which is in lower case. Default: none. */
+  readonly smallWith?: string | undefined;
 }
 
 /** The runs without an object that came through one connection of one namespace. Methods throw `BrokerUnavailable`. */

@@ -175,6 +175,8 @@ describe.concurrent('a small run', () => {
     expect(await list('taskresults', `workflow=${nameOf(id)}`)).toMatchObject([{ state: 'SUCCESS' }]);
     expect(await list('canvasruns', `metadata.name=${nameOf(id)}`)).toMatchObject([{ status: { progress: '1/2' } }]);
     expect(await list('canvasruns', `metadata.name=${nameOf(id)},state=Failed`)).toEqual([]);
+    for (const text of [id, nameOf(id).toUpperCase()])
+      expect(await list('canvasruns', `text=${text}`)).toMatchObject([{ taskId: id }]);
     const usual = await site.store.list('Live', { most: 2_000, skipsSmall: true });
     expect([usual.filter(({ run }) => run.objectless.isSmall), await site.kindOf(id)]).toEqual([[], 'small']);
   });

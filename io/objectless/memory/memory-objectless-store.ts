@@ -31,10 +31,10 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     this.#around = around;
   }
 
-  list(shelf: Shelf, { after, most, skipsSmall = false }: ShelfPage): Promise<readonly ShelvedRun[]> {
+  list(shelf: Shelf, { after, most, skipsSmall = false, smallWith = '' }: ShelfPage): Promise<readonly ShelvedRun[]> {
     const older = this.#on(shelf).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
     const page = older
-      .filter(({ state }) => !skipsSmall || state === undefined)
+      .filter(({ state, head }) => state === undefined || (!skipsSmall && head.toLowerCase().includes(smallWith)))
       .toReversed()
       .slice(0, most);
     return Promise.resolve(

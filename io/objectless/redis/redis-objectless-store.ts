@@ -105,7 +105,10 @@ export class RedisObjectlessStore implements ObjectlessStore {
     ]);
     const page = [...usual, ...small].sort((one, other) => oldestFirst(other, one)).slice(0, asked.most);
     if (page.length === 0) return [];
-    const runs = await this.#listed(page.map(({ name }) => name));
+    const runs = await this.#listed(
+      page.map(({ name }) => name),
+      asked,
+    );
     const listed = page.flatMap(({ atMs }, at) => (runs[at] === undefined ? [] : [{ atMs, run: runs[at] }]));
     // An empty page would look like the end.
     return listed.length > 0 ? listed : this.list(shelf, { ...asked, after: page.at(-1) });
@@ -212,9 +215,14 @@ export class RedisObjectlessStore implements ObjectlessStore {
   }
 
   /** Only a small run needs its canvas to be listed. */
-  async #listed(names: readonly string[]): Promise<readonly (ObjectlessRun | undefined)[]> {
+  async #listed(
+    names: readonly string[],
+    { smallWith = '' }: ShelfPage,
+  ): Promise<readonly (ObjectlessRun | undefined)[]> {
     const heads = await answered(this.#client.hmget(this.#key('heads'), ...names));
-    const small = names.filter((_, at) => heads[at]?.startsWith(smallMark));
+    const small = names.filter(
+      (_, at) => heads[at]?.startsWith(smallMark) && heads[at].toLowerCase().includes(smallWith),
+    );
     const read = new Map<string, ObjectlessRun | undefined>();
     while (read.size < small.length)
       for (const record of await this.#readSome(small.slice(read.size))) read.set(record.name, runIn(record));

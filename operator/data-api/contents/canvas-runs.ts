@@ -26,7 +26,7 @@ import type { ObjectRef, Page, Selection, ServedResource } from './served-resour
 
 /** The largest page, also for whoever asks for everything at once. */
 const MOST = 10_000;
-const AT_ONCE = 500;
+const [FEWEST_AT_ONCE, AT_ONCE] = [100, 500];
 
 /** A page ends after this time even if it is not full. The dashboard searches as the user types. */
 const PAGE_MS = 5_000;
@@ -36,7 +36,7 @@ interface Part {
   readonly key: string;
   readonly shelf: RunShelf;
   readonly place: ObjectlessPlace;
-  readonly skipsSmall: boolean;
+  readonly asked: Omit<ShelfPage, 'after'>;
 }
 
 /** Where a page ended. */
@@ -69,7 +69,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     const endsAtMs = performance.now() + PAGE_MS;
     let last: Mark | undefined;
     for await (const { run, mark } of runsIn(
-      partsOf(await this.#door.places(namespace, warnings), asked.value),
+      partsOf(await this.#door.places(namespace, warnings), asked.value, limit),
       from,
       warnings,
     )) {
@@ -127,12 +127,18 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
   }
 }
 
-function partsOf(places: readonly ObjectlessPlace[], { shelves, skipsSmall }: CanvasRunSelection): readonly Part[] {
+function partsOf(
+  places: readonly ObjectlessPlace[],
+  { shelves, skipsSmall, smallWith }: CanvasRunSelection,
+  limit: number,
+): readonly Part[] {
+  // One more than the limit shows that there is a next page.
+  const asked = { most: Math.max(FEWEST_AT_ONCE, Math.min(AT_ONCE, limit + 1)), skipsSmall, smallWith };
   const parts = shelves.flatMap((shelf) =>
     places.map((place) => ({
       shelf,
       place,
-      skipsSmall,
+      asked,
       key: `${runShelves.indexOf(shelf)}/${place.namespace}/${place.connection}`,
     })),
   );
@@ -159,11 +165,11 @@ function whyUnread({ connection }: ObjectlessPlace, error: unknown): string {
 }
 
 async function* runsOf(
-  { key, shelf, place, skipsSmall }: Part,
+  { key, shelf, place, asked }: Part,
   from: Mark | undefined,
 ): AsyncGenerator<{ readonly run: CanvasRun; readonly mark: Mark }> {
   for (let after = from; ;) {
-    const page = await place.store.list(shelf, { after, most: AT_ONCE, skipsSmall });
+    const page = await place.store.list(shelf, { ...asked, after });
     if (page.length === 0) return;
     const costed = await objectlessWithCosts(
       place.costs,

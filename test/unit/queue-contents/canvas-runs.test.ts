@@ -54,3 +54,14 @@ test.each([
   const fields = parseSelector(text);
   expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { skipsSmall } });
 });
+
+test.each([
+  ['text=0C1D7E52', '0c1d7e52'],
+  ['text=resize,text=canvas-0c1d7e52-7b0e', 'canvas-0c1d7e52-7b0e'],
+  ['text!=0c1d7e52', undefined],
+  ['text=facade', undefined],
+  ['text=2027-01-01', undefined],
+])('the selector "%s" looks only at the small runs whose id has %s', (text, smallWith) => {
+  const fields = parseSelector(text);
+  expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { smallWith } });
+});
