@@ -5,7 +5,7 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { call, chain, messageOf, nameOf, siteIn, type RunKind, type Site } from '../support/canvas-site.ts';
+import { call, chain, messageOf, nameOf, runKinds, siteIn, type RunKind, type Site } from '../support/canvas-site.ts';
 import { objectPath } from '../support/conditions.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
@@ -138,9 +138,10 @@ describe.concurrent('a small run', () => {
   test.for(rows)('is $how while its task is $is', async ({ task, options, state, calls, how }, { expect }) => {
     const [gate, next] = [randomUUID(), randomUUID()];
     const id = await site.send(chain(call(task, gate, options), call('gate', next)));
-    await expect.poll(async () => (await statusOf(id))?.steps?.[0]?.state).toBe(state);
     await lab.untilCalled(gate, calls);
-    expect(await site.kindOf(id)).toBe('small');
+    await expect
+      .poll(async () => [await site.kindOf(id), (await statusOf(id))?.steps?.[0]?.state])
+      .toEqual(['small', state]);
     if (how === 'cancelled') await site.store.ask(nameOf(id), 'Cancel');
     else await site.client.publish(`/0.${controlExchange}`, encodeControlRequest(revokeRequest([id]), 'tag'));
     await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'REVOKED' });
@@ -234,6 +235,20 @@ test('a countdown lasts across a change of leader, and its run stays small', asy
   lab.open('counted');
   await expect.poll(() => site.hasEndedSmall(id)).toBe(true);
   expect(lab.calls('counted')).toHaveLength(1);
+});
+
+test('the next leader finds that a task has begun to rest meanwhile', async () => {
+  const ids = await Promise.all(
+    runKinds.map((kind) => site.send(call('later', 'unheard', { queue: 'nobody' }), { kind })),
+  );
+  await expect.poll(() => site.client.llen('nobody')).toBe(2);
+  await operator.stop();
+  for (const _ of ids) await site.client.rpoplpush('nobody', 'default');
+  await lab.untilCalled('unheard', 2);
+  for (const taskId of lab.calls('unheard')) await site.untilEnd(taskId, 'RETRY');
+  await operate();
+  await expect.poll(() => Promise.all(ids.map((id) => site.tasksOf(id)))).toEqual([['Retrying'], ['Retrying']]);
+  expect(await Promise.all(ids.map(site.kindOf))).toEqual(runKinds);
 });
 
 describe('with held and scheduled tasks', () => {

@@ -1,8 +1,9 @@
 import { errorText } from '#core/base/error-text.ts';
-import { mayHaveEnded, resultBytesOf, saysEnded } from '#core/celery/result-meta.ts';
+import { mayHaveEnded, resultBytesOf, saysEnded, statusOf } from '#core/celery/result-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import { limits } from '#core/base/limits.ts';
 import { taskIdOf } from '#core/workflow/publish/message.ts';
+import { slotStateAt } from '#core/workflow/state/slots.ts';
 import type { ResultGlance } from '#io/results/result-store.ts';
 import type { HoldersWord, Unaccounted } from './holders-word.ts';
 import { MissingMessages } from './missing-messages.ts';
@@ -131,6 +132,7 @@ export class Sweep {
     const silent: Outstanding[] = [];
     batch.forEach((each, index) => {
       const glance = glances[index];
+      if (glance !== undefined && statusOf(glance.head) === 'RETRY') noteRetry(each);
       if (glance === undefined || !mayHaveEnded(glance.head)) silent.push(each);
       else if (!this.#isTooLarge(each, glance)) ready.push({ outstanding: each, bytes: glance.bytes });
     });
@@ -176,6 +178,13 @@ export class Sweep {
     });
     await promise;
   }
+}
+
+/** A task whose retry went unheard would count as queued, and keep its place in the window, for its whole countdown. */
+function noteRetry({ driver, step, member, attempt, id, slot }: Outstanding): void {
+  const { identity, view } = driver.run;
+  if (slotStateAt(view.state.slots, slot) === 'Published' && taskIdOf(identity, { step, member, attempt }) === id)
+    driver.observe({ step, member, attempt, seen: 'Retrying' });
 }
 
 /** A run is read when its batch is due, so that thousands of runs do not keep the thread in one go. */
