@@ -1,4 +1,4 @@
-"""Reminders stay with Celery. A run is in the operator's memory while it waits, and their number has a limit."""
+"""The clock of a run ends after 497 days. Celery waits for any time."""
 
 from __future__ import annotations
 
@@ -6,17 +6,15 @@ from datetime import datetime, timedelta, timezone
 
 from celery.utils.time import maybe_iso8601, maybe_make_aware
 
-from .steps import Call, Steps
+from .steps import Call
 from .unsupported import UnsupportedCanvas
 
-MOST_MINUTES = 10
+MOST_DAYS = 490
 
 
-def require_near_start(steps: Steps) -> None:
-    """A canvas with a group may start at any time: its join is what Arpeggio is for."""
-    calls = [step for step in steps if isinstance(step, Call)]
-    if calls and len(calls) == len(steps) and _wait_of(calls[0]) > timedelta(minutes=MOST_MINUTES):
-        raise UnsupportedCanvas(f'it has no group, and begins in more than {MOST_MINUTES} minutes')
+def require_within_reach(call: Call) -> None:
+    if _wait_of(call) > timedelta(days=MOST_DAYS):
+        raise UnsupportedCanvas(f'the task {call.sig.task} is due in more than {MOST_DAYS} days')
 
 
 def _wait_of(call: Call) -> timedelta:

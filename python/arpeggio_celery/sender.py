@@ -12,7 +12,7 @@ from celery.result import GroupResult
 from .canvas_queue import CanvasQueue
 from .draft import task_of
 from .effects import Effects
-from .far_future import require_near_start
+from .far_future import require_within_reach
 from .messages import Messages
 from .result_tree import WORKFLOW_ATTRIBUTE, results_of
 from .steps import OWN_OPTION, Call, Given, Options, StepReader, calls_in
@@ -42,10 +42,10 @@ class Sender:
             return None
         # Hooks run only up to their first effect, so Celery can still take over at any point before `publish`.
         self._check_app(of_call)
-        if self._may_fall_back and of_call.get(OWN_OPTION) is None:
-            require_near_start(steps)
         for call in calls:
             self._check_call(call)
+            if self._may_fall_back and of_call.get(OWN_OPTION) is None:
+                require_within_reach(call)
         self._queue.require_reader(of_call.get('producer'))
         messages = Messages(app, self._effects)
         messages.draft(steps)

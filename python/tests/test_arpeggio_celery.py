@@ -231,15 +231,16 @@ def test_what_cannot_go_through_arpeggio_runs_natively_and_is_said_once(app, cap
     assert natively_sent(app) == []
 
 
-@pytest.mark.parametrize('when', [{'countdown': 601}, {'eta': datetime(2999, 1, 1)}])
-def test_a_reminder_waits_with_celery_unless_it_has_a_group_or_asks_for_arpeggio(app, caplog, when):
-    a, b, c, *_ = signatures(app)
+@pytest.mark.parametrize('when', [{'countdown': 491 * 86_400}, {'eta': datetime(2999, 1, 1)}])
+def test_a_reminder_waits_with_celery_only_if_no_run_lasts_so_long(app, caplog, when):
+    a, b, *_ = signatures(app)
     (a | b).apply_async(**when)
-    assert natively_sent(app) == ['a']
-    assert 'begins in more than 10 minutes' in said(caplog)[0]
-    for canvas, options in [(a | b, {**when, 'arpeggio': True}), (a | group(b, c), when), (a | b, {'countdown': 599})]:
-        canvas.apply_async(**options)
-        assert outline(sent(app)).startswith('(a | ')
+    (b | a.clone().set(**when)).apply_async()
+    assert natively_sent(app) == ['a', 'b']
+    assert 'the task a is due in more than 490 days' in said(caplog)[0]
+    for options in [{**when, 'arpeggio': True}, {'countdown': 601}, {'countdown': 489 * 86_400}]:
+        (a | b).apply_async(**options)
+        assert outline(sent(app)) == '(a | b)'
 
 
 def test_a_task_that_is_sent_after_a_commit_is_sent_once(app):
