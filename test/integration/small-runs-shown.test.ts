@@ -120,11 +120,10 @@ describe.concurrent('a small run', () => {
     const id = await sendSmall(chain(call('gate', 'open'), call('gate', 'steered')));
     await lab.untilCalled('steered');
     const cancelled = arpeggio('cancel', id);
-    const isSmall = async (): Promise<boolean> => (await site.kindOf(id)) === 'small';
     const seen = new Set<unknown>();
-    await expect
-      .poll(async () => (seen.add((await read(`workflowprogresses/${nameOf(id)}`))['total']), isSmall()))
-      .toBe(false);
+    // A poll would overlook a read that fails.
+    do seen.add((await read(`workflowprogresses/${nameOf(id)}`))['total']);
+    while ((await site.kindOf(id)) === 'small');
     expect([await cancelled, [...seen]]).toMatchObject([{ code: 0 }, [2]]);
     await expect.poll(async () => (await runOf(id)).status?.state).toBe('Cancelled');
     lab.open('steered');
