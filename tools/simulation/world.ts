@@ -42,6 +42,8 @@ const connection = secretName;
 
 /** After the last fault a run must have ended within this virtual time: a lost handler is given up after 20 minutes. */
 const calmMs = 4_000_000;
+/** Drawn canvases of a Celery client have no handlers, and their queue is looked at all the time. */
+const sentCalmMs = 900_000;
 
 /** Without work a pool is at its least so long after the delay: what drains must end, and the last watch be noticed to be dead. */
 const settlesWithinMs = 300_000;
@@ -170,7 +172,7 @@ export class World implements Surroundings {
     this.#calm();
     const { settlesInMs } = this.leadership;
     if (settlesInMs > 0) await this.timeline.run(() => false, this.timeline.nowMs + settlesInMs);
-    const untilMs = this.timeline.nowMs + calmMs;
+    const untilMs = this.timeline.nowMs + (this.client === undefined ? calmMs : sentCalmMs);
     await this.timeline.run(() => this.user.isDone && this.#isOver() && this.#isCleaned(), untilMs);
     await this.#judge();
     await this.#settle();

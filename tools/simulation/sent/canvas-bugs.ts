@@ -36,9 +36,9 @@ function removedBeforeStored(): () => void {
     ObjectlessRuns.prototype,
     'add',
     (add) =>
-      function (this: ObjectlessRuns, ...args: Parameters<typeof add>): Promise<void> {
+      function (this: ObjectlessRuns, ...args: Parameters<typeof add>): Promise<boolean> {
         add.apply(this, args).catch(() => undefined);
-        return Promise.resolve();
+        return Promise.resolve(true);
       },
   );
 }
