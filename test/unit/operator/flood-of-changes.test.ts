@@ -41,7 +41,12 @@ async function aCluster(waiting = 0) {
   const deps = {
     ...{ reflectors, depths: silent, stalled: silent, stuckPools: silent, nowMs: () => 0, config: {} },
     ...{ silent, deletedNamespaces: new DeletedNamespaces(), brokerFacts: silent, valueStoreTroubles: silent },
-    ...{ timers: processTimers, askedPools: silent, objectless: noObjectlessRuns(reflectors.workflows) },
+    ...{
+      timers: processTimers,
+      askedPools: silent,
+      canvasHolds: silent,
+      objectless: noObjectlessRuns(reflectors.workflows),
+    },
     runCosts: { shownOf: () => undefined },
     connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },
     engines: { engines: () => [], onOpen: () => undefined, reroute: () => 0, keepOnly: () => undefined },
