@@ -45,6 +45,7 @@ describe.each([
     const space = await openTestNamespace(cluster.api, `package-${db}`, redisUrl, { broker: amqpUrl });
     await space.create('TaskQueue', 'default', { queueName: 'celery' });
     await space.create('TaskQueue', 'large', { queueName: 'big' });
+    await space.create('TaskQueue', 'unserved', {});
     await space.create('TaskQueue', 'workflows', { canvases: {} });
     const settings = { canvasQueue: 'workflows' };
     worker = await startLaunched({ ...servers(), podUid: 'pod', queues: ['celery', 'big'], concurrency: 2, settings });
@@ -95,6 +96,20 @@ notes.set('revoked:open', 1)
 states = [ended(failed), ended(ignored)[1], ended(revoked)[1]]
 show([*states, notes.blpop('failed', 100)[1].decode() == failed.parent.id, notes.llen('ignored')])`);
     expect(shown).toEqual([['FAILURE', 'SUCCESS', 'FAILURE', 'FAILURE', 'FAILURE'], 'FAILURE', 'REVOKED', true, 0]);
+  });
+
+  test('a revoke without terminate leaves a step that has just begun running, and its chain goes on', async () => {
+    const shown = await python(`
+waiting = (echo.s(1).set(queue='unserved') | echo.s())()
+begun = (held.s('just begun') | echo.si('went on'))()
+step_id, _ = json.loads(notes.blpop('just begun:began', 100)[1])
+app.control.revoke([begun.parent.id, waiting.parent.id])
+states = [ended(waiting)[1]]
+# A worker ends a step whose own id is marked.
+is_marked = any(notes.zscore(key, step_id) for key in notes.keys('*arp:marked'))
+notes.set('just begun:open', 1)
+show([*states, is_marked, app.AsyncResult(begun.id).get(timeout=100)])`);
+    expect(shown).toEqual(['REVOKED', false, 'went on']);
   });
 
   test('a task gets what kwargsrepr hides and that text, also as a callback', async () => {

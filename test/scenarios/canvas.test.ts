@@ -383,6 +383,7 @@ describe('what nobody took in time', () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
     await world.revoke(world.take(), 'revoked');
+    await world.clock.turn(4_000);
     const { failures, failed } = summarise(driver.run.identity, driver.run.view, new Map());
     expect([failures[0]?.type, failed, driver.run.view.evaluation.states[0]]).toEqual([
       'TaskRevokedError',

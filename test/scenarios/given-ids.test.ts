@@ -352,6 +352,24 @@ describe('a waiting task for which a worker stores REVOKED without having it', (
     expect(driver.isConcluded).toBe(true);
   });
 
+  test('differs from one that has just begun, which goes on with its chain', async () => {
+    const { site } = await begun({ chain: [task('a'), task('b')] });
+    const taken = site.take();
+    await storeRevoked(site, 'a');
+    await site.clientRevokes('a');
+    await site.succeed(taken, 1);
+    await site.clock.turn(4_000);
+    await site.workAll();
+    expect(await site.ends('a', 'b')).toEqual([1, 2]);
+  });
+
+  test('differs from one that a worker has taken and dropped, which ends a little later', async () => {
+    const { site, driver } = await begun({ chain: [task('a'), task('b')] });
+    await site.revoke(site.take(), 'revoked');
+    await site.clock.turn(4_000);
+    expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[revoked, revoked], true]);
+  });
+
   test.each(['expired', 'terminated'])('differs from one that was %s, which needs no search', async (why) => {
     const { site, driver, searched } = await withSlowBroker(task('a'));
     await site.revoke(site.take(), why);

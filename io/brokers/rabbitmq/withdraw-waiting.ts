@@ -25,7 +25,10 @@ export async function withdrawWaiting(
   ids: ReadonlySet<string>,
 ): Promise<ReadonlySet<string>> {
   const withdrawn = await books.withdraw(queue, ids);
-  const left = new Set([...ids].filter((id) => !withdrawn.has(id)));
+  if (withdrawn.size === ids.size) return withdrawn;
+  // A worker of a pool may end a task that is marked, so those that have begun get no mark.
+  const begun = await books.find(queue, ids);
+  const left = new Set([...ids].filter((id) => !withdrawn.has(id) && !begun.has(id)));
   if (left.size === 0) return withdrawn;
   await answered(markAll.run(client, [keys.marked], [MARKED_SECONDS, ...left]));
   await workers.revoke(left, false);
@@ -33,5 +36,5 @@ export async function withdrawWaiting(
   const isKnown = asked.ok || (await workers.questions.ask([{ method: 'ping', arguments: {} }])).heard === 0;
   if (!isKnown) return withdrawn;
   const held = await books.find(queue, left);
-  return new Set([...ids].filter((id) => !holders.has(id) && !held.has(id)));
+  return new Set([...ids].filter((id) => !begun.has(id) && !holders.has(id) && !held.has(id)));
 }

@@ -12,7 +12,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { Broker, Publication, WorkerEnd } from '../broker.ts';
 import { BrokerKeys, MARKED_SECONDS, RETIRED_SECONDS } from '../broker-keys.ts';
 import type { Census } from '../census.ts';
-import { messageId } from '../message-text.ts';
+import { messageId, messageStepId } from '../message-text.ts';
 import { answered } from './answered.ts';
 import { CeleryBooks } from './celery-books.ts';
 import { GoneWorkers } from './gone-workers.ts';
@@ -132,7 +132,11 @@ export class RedisBroker implements Broker {
       for (const { text } of messages) found?.(text);
       for (const id of await this.#remove(list, messages)) withdrawn.add(id);
     }
-    const left = areWhole ? [] : [...ids].filter((id) => !withdrawn.has(id));
+    if (areWhole) return withdrawn;
+    // A worker of a pool may end a task that is marked, so those that have begun get no mark.
+    const begun = new Set<string>();
+    await this.#findInBooks(ids, begun);
+    const left = [...ids].filter((id) => !withdrawn.has(id) && !begun.has(id));
     for (const part of requestsOf(left)) {
       await this.#mark(part);
       await this.#broadcast(revokeRequest(part, false));
@@ -204,13 +208,19 @@ export class RedisBroker implements Broker {
   }
 
   async #findOutsideLists(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
-    const books = await this.#books.list();
-    for (const unacked of [this.#keys.unacked, ...books.map(({ name }) => this.#keys.book(name).unacked)]) {
-      const tags = await answered(this.#client.hkeys(unacked));
-      for await (const part of heldEntries(this.#client, unacked, tags))
-        for (const [, entry] of part) keepId(entry, ids, found);
-    }
+    await this.#findHeld(this.#keys.unacked, ids, found);
+    await this.#findInBooks(ids, found);
     for (const id of await this.#schedule.find(ids)) found.add(id);
+  }
+
+  async #findInBooks(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
+    for (const { name } of await this.#books.list()) await this.#findHeld(this.#keys.book(name).unacked, ids, found);
+  }
+
+  async #findHeld(unacked: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
+    const tags = await answered(this.#client.hkeys(unacked));
+    for await (const part of heldEntries(this.#client, unacked, tags))
+      for (const [, entry] of part) keepBothIds(entry, ids, found);
   }
 }
 
@@ -231,6 +241,11 @@ function messagesOf(texts: readonly string[], ids: ReadonlySet<string>): readonl
     const id = messageId(text);
     return id !== undefined && ids.has(id) ? [{ id, text }] : [];
   });
+}
+
+/** A withdrawal names a step by both of its ids. */
+function keepBothIds(text: string, ids: ReadonlySet<string>, found: Set<string>): void {
+  for (const id of [messageId(text), messageStepId(text)]) if (id !== undefined && ids.has(id)) found.add(id);
 }
 
 function keepId(text: string, ids: ReadonlySet<string>, found: Set<string>): void {

@@ -1,4 +1,4 @@
-import { decodeNote, isNoteText, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { decodeNote, isNoteText, noteTimes, type AttemptNote } from '#core/attempts/attempt-note.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/result-meta.ts';
@@ -11,6 +11,9 @@ import type { RunPorts } from '../ports/run-ports.ts';
 import type { WatchedDriver } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { RevokedMessages } from '../stopping/revoked-messages.ts';
+
+/** By then a busy worker too has said that it runs a task which it had just begun. */
+const awaitNoteMs = 3 * noteTimes.tellBegunAfterMs;
 
 export interface HoldersWordParts {
   readonly find: (run48: string) => WatchedDriver | undefined;
@@ -33,11 +36,11 @@ export interface Unaccounted {
  * always count.
  */
 export class HoldersWord {
-  readonly #ports: Pick<RunPorts, 'results' | 'log'>;
+  readonly #ports: Pick<RunPorts, 'results' | 'log' | 'clock'>;
   readonly #parts: HoldersWordParts;
   readonly #revoked: RevokedMessages;
 
-  constructor(ports: Pick<RunPorts, 'results' | 'broker' | 'log'>, parts: HoldersWordParts) {
+  constructor(ports: Pick<RunPorts, 'results' | 'broker' | 'log' | 'clock'>, parts: HoldersWordParts) {
     this.#ports = ports;
     this.#parts = parts;
     this.#revoked = new RevokedMessages(ports, parts.find);
@@ -86,14 +89,23 @@ export class HoldersWord {
     else this.#parts.sweepSoon();
   }
 
-  async #hearRevoked(id: string, text: string): Promise<void> {
+  async #hearRevoked(id: string, text: string, mayAwaitNote = true): Promise<void> {
     const [note] = await notesOf(this.#ports, [id]);
     // Nobody repeats Replaced, so only the grace period of a cancel bounds the wait for its tasks.
     if (this.#isBeingStopped(id) ? goesOn(note) : note?.attempt === 'Begun') return;
     // The message goes first: once its step has ended, no operator looks for it.
     const search = goesOn(note) ? undefined : this.#revoked.takeBack(id, text);
-    if (search !== undefined) await search;
-    this.#parts.deliver(id, text);
+    const isTaken = search !== undefined && (await search).has(id);
+    if (isTaken && mayAwaitNote && !endsStep(note)) this.#hearRevokedLater(id, text);
+    else this.#parts.deliver(id, text);
+  }
+
+  /** A revoke without `terminate` does not stop a task that runs, and in its first second no note says that it does. */
+  #hearRevokedLater(id: string, text: string): void {
+    this.#ports.clock.after(awaitNoteMs, () => {
+      const isDriven = this.#parts.find(decodeTaskId(id)?.run48 ?? '') !== undefined;
+      if (isDriven) this.#inBackground(this.#hearRevoked(id, text, false));
+    });
   }
 
   #isBeingStopped(id: string): boolean {

@@ -9,7 +9,7 @@ import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { WatchedDriver } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
-import { withdraw } from './withdraw.ts';
+import { askBack, type AskedBack } from './withdraw.ts';
 
 /**
  * Takes back the messages of tasks for which a worker stored REVOKED. Celery's workers do that also for a task that
@@ -21,25 +21,29 @@ export class RevokedMessages {
   /** Attempts that are revoked during one search of the queues share the next. */
   readonly #next = new Map<string, Outstanding>();
   /** With RabbitMQ a search tells the workers to revoke, so they store REVOKED again while it runs. */
-  readonly #searches = new Map<string, Promise<unknown>>();
-  #searched: Promise<unknown> = Promise.resolve();
+  readonly #searches = new Map<string, Promise<ReadonlySet<string>>>();
+  #searched: Promise<ReadonlySet<string>> = Promise.resolve(new Set());
 
   constructor(ports: Pick<RunPorts, 'broker' | 'log'>, find: (run48: string) => WatchedDriver | undefined) {
     this.#ports = ports;
     this.#find = find;
   }
 
-  /** Takes in a stored REVOKED. Returns the search for its message, or undefined if none is needed. */
-  takeBack(id: string, text: string): Promise<unknown> | undefined {
+  /**
+   * Takes in a stored REVOKED. Returns the search for its message, or undefined if none is needed. A search gives the ids
+   * of the attempts that a worker had taken already.
+   */
+  takeBack(id: string, text: string): Promise<ReadonlySet<string>> | undefined {
     const waiting = mayBeUnheld(text) ? this.#waiting(id) : undefined;
     if (waiting === undefined) return undefined;
     if (this.#searches.has(id)) return this.#searches.get(id);
-    const search = (): Promise<unknown> => {
+    const search = async (): Promise<ReadonlySet<string>> => {
       const all = [...this.#next.values()];
       this.#next.clear();
-      return withdraw(all, this.#ports).finally(() => {
+      const asked = await askBack(all, this.#ports).finally(() => {
         for (const each of all) this.#searches.delete(each.id);
       });
+      return takenAmong(all, asked);
     };
     if (this.#next.size === 0) this.#searched = this.#searched.then(search, search);
     this.#next.set(id, waiting);
@@ -61,6 +65,11 @@ export class RevokedMessages {
     const { role } = stepAt(view.plan, place.step);
     return { driver, role, slot: at, ...place, id, messageId: messageIdOf(identity, place, slot) };
   }
+}
+
+function takenAmong(all: readonly Outstanding[], { withdrawn, unanswered }: AskedBack): ReadonlySet<string> {
+  const others = new Set([...withdrawn, ...unanswered]);
+  return new Set(all.filter((each) => !others.has(each)).map(({ id }) => id));
 }
 
 /** The other reasons, `expired` and `terminated`, come only from the worker that had the message. */

@@ -76,9 +76,9 @@ def skip():
     raise Ignore
 
 
-@app.task(name='held')
-def held(key):
-    notes.rpush(f'{key}:began', 1)
+@app.task(name='held', bind=True)
+def held(self, key):
+    notes.rpush(f'{key}:began', json.dumps(self.request.get('arpeggio_step_id')))
     while not notes.exists(f'{key}:open'):
         time.sleep(0.02)
 
