@@ -3,7 +3,7 @@
  * (`python/arpeggio_launcher/stand_ins/`), and reports beside the result what the task did with them.
  */
 
-/** Its value says how many steps and callbacks follow, their results, and whether the task may add to its chord. */
+/** Its value says how many steps and callbacks follow, their ids and results, and whether the task may add to its chord. */
 export const followsHeader = 'arpeggio_follows';
 /** A field of a stored result: what the task has cleared of `chain` and `callbacks`, separated by a blank. */
 export const clearedField = 'arpeggio_cleared';

@@ -112,6 +112,14 @@ show([*states, is_marked, app.AsyncResult(begun.id).get(timeout=100)])`);
     expect(shown).toEqual(['REVOKED', false, 'went on']);
   });
 
+  test('a task finds the ids of the later steps in its request, the last one first', async () => {
+    const shown = await python(`
+last = (later_ids.s() | echo.s() | echo.s())()
+joined = (later_ids.s() | chord([echo.s(), echo.s()], echo.s()))()
+show([last.get(timeout=100) == [last.id, last.parent.id], joined.get(timeout=100)[0] == [joined.id, joined.parent.id]])`);
+    expect(shown).toEqual([true, true]);
+  });
+
   test('a task gets what kwargsrepr hides and that text, also as a callback', async () => {
     const shown = await python(`
 hiding = lambda **options: log_in.s(password='sesame').set(kwargsrepr='{***}', **options)

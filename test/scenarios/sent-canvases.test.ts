@@ -148,9 +148,10 @@ test('a task is told the ids of a chain in the group after it, unless they are t
   const result = (at: number) => [[`b${at}`, [[`a${at}`, null], null]], null];
   expect(toldOf(30, 2_000)).toEqual({
     chain: 1,
+    chain_ids: '["all"]',
     children_by_chain: JSON.stringify([[['all', null], times(30, result)]]),
   });
-  expect(toldOf(100, 2_000)).toEqual({ chain: 1 });
+  expect(toldOf(100, 2_000)).toEqual({ chain: 1, chain_ids: '["all"]' });
 });
 
 test('only results before the last go to the store of large values while Redis has room for them', async () => {

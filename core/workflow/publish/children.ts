@@ -27,6 +27,27 @@ export function childrenOf(plan: Plan, started: readonly number[], member: numbe
   return others && groups && (others.length === 0 ? groups : [...groups, [[null, null], others]]);
 }
 
+/** The id of the result that the client has for an element, if it gave one. */
+export function resultIdOf(plan: Plan, index: number, member: number): string | null {
+  const step = stepAt(plan, index);
+  switch (step.kind) {
+    case 'Task':
+      return givenIdOf(plan, { step: index, member }) ?? null;
+    case 'Chain': {
+      const last = step.members.at(-1);
+      return last === undefined ? null : resultIdOf(plan, last, member);
+    }
+    case 'Chord':
+      return resultIdOf(plan, step.body, member);
+    case 'Group': {
+      const [first] = membersOf(step.members.slice(0, 1), { plan, member });
+      return first === undefined ? null : groupIdOf(first);
+    }
+    case 'Map':
+      return groupIdOf({ step: stepAt(plan, step.each), place: { plan, member: 0 } });
+  }
+}
+
 export function isEmptyGroup(step: PlanStep): boolean {
   return step.kind === 'Group' && step.members.length === 0;
 }

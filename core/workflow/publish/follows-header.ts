@@ -5,7 +5,7 @@ import { stepAt, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import { whatFollows } from '#core/canvas/what-follows.ts';
 import { followsHeader } from '#core/celery/stand-ins.ts';
 import { mayAddToChord } from '../values/added-members.ts';
-import { childrenOf, isEmptyGroup } from './children.ts';
+import { childrenOf, isEmptyGroup, resultIdOf } from './children.ts';
 
 type Headers = readonly (readonly [name: string, text: JsonText])[];
 
@@ -13,7 +13,12 @@ interface Follows {
   readonly counts: { readonly chain?: number; readonly callbacks?: number; readonly chord?: true };
   readonly next: readonly number[];
   readonly links: readonly number[];
+  /** The rest of the chain, unless it is longer than `mostNamed`. */
+  readonly named: readonly number[];
 }
+
+/** Each message of a chain names the steps after it, so their bytes grow with the square of its length. */
+const mostNamed = 100;
 
 /** The members of a map share one step. */
 const known = new WeakMap<TaskStep, Follows>();
@@ -27,8 +32,8 @@ export function followsHeaderOf(
   { step, member }: { readonly step: TaskStep; readonly member: number },
   mostChildrenBytes = 0,
 ): Headers {
-  const { counts, next, links } = known.get(step) ?? followsOf(plan, step);
-  known.set(step, { counts, next, links });
+  const { counts, next, links, named } = known.get(step) ?? followsOf(plan, step);
+  known.set(step, { counts, next, links, named });
   if (Object.keys(counts).length === 0) return [];
   // As text, because each level of a list costs more in a header of AMQP.
   const textOf = (started: readonly number[]): string | undefined => {
@@ -37,7 +42,10 @@ export function followsHeaderOf(
     return text === undefined || isLongerThan(text, mostChildrenBytes) ? undefined : text;
   };
   const children = defined({ children_by_callbacks: textOf(links), children_by_chain: textOf(next) });
-  return [[followsHeader, stringifyJson({ ...counts, ...children })]];
+  const ids = plan.sent === undefined ? [] : named.map((index) => resultIdOf(plan, index, member));
+  const idsText = ids.some((id) => id !== null) ? JSON.stringify(ids) : undefined;
+  const chainIds = idsText === undefined || isLongerThan(idsText, mostChildrenBytes) ? {} : { chain_ids: idsText };
+  return [[followsHeader, stringifyJson({ ...counts, ...children, ...chainIds })]];
 }
 
 function followsOf(plan: Plan, step: TaskStep): Follows {
@@ -49,5 +57,6 @@ function followsOf(plan: Plan, step: TaskStep): Follows {
   };
   // An empty header sends nothing, so its body begins at once.
   const next = rest.find((index) => !isEmptyGroup(stepAt(plan, index)));
-  return { counts, next: next === undefined ? rest.slice(0, 1) : [next], links };
+  const named = rest.length > mostNamed ? [] : rest;
+  return { counts, next: next === undefined ? rest.slice(0, 1) : [next], links, named };
 }

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 from typing import Any, Iterator
 
 from celery.app.task import Context
@@ -13,10 +14,11 @@ CLEARABLE = ('chain', 'callbacks')
 
 
 class Placeholder(dict):  # type: ignore[type-arg]
-    """Has the keys of a signature, for code that prints what follows."""
+    """Has the keys of a signature, for code that prints what follows, reports progress under its id, or revokes it."""
 
-    def __init__(self) -> None:
-        super().__init__(task='arpeggio.step', args=(), kwargs={}, options={}, subtask_type=None, immutable=False)
+    def __init__(self, task_id: str | None = None) -> None:
+        options = {'task_id': task_id} if task_id else {}
+        super().__init__(task='arpeggio.step', args=(), kwargs={}, options=options, subtask_type=None, immutable=False)
 
 
 class ChainChanged(Exception):
@@ -31,12 +33,18 @@ def cleared_of(request: Context) -> list[str]:
     return str(request.get(CLEARED_FIELD) or '').split()
 
 
+def _placeholders(request: Context, name: str, count: int) -> list[Placeholder]:
+    ids = request.get(FOLLOWS_HEADER).get(f'{name}_ids')
+    # Celery keeps a chain in reverse.
+    return [Placeholder(each) for each in reversed(json.loads(ids))] if ids else [Placeholder()] * count
+
+
 def show(request: Context) -> None:
     follows = request.get(FOLLOWS_HEADER)
     shown = {name: follows[name] for name in CLEARABLE if follows.get(name) and not request.get(name)}
     request.arpeggio_shown = {name: count for name, count in shown.items() if name not in cleared_of(request)}
     for name, count in request.arpeggio_shown.items():
-        setattr(request, name, [Placeholder()] * count)
+        setattr(request, name, _placeholders(request, name, count))
     if follows.get('chord') and not request.chord:
         request.chord = Placeholder()
 
@@ -52,7 +60,7 @@ def hide(request: Context) -> None:
     cleared = [*cleared_of(request), *(name for name in shown if not left[name])]
     setattr(request, CLEARED_FIELD, ' '.join(cleared) or None)
     for name, count in shown.items():
-        if left[name] and left[name] != [Placeholder()] * count:
+        if left[name] and left[name] != _placeholders(request, name, count):
             raise ChainChanged(
                 f'task {request.get("task")} has changed self.request.{name}; in a Workflow it can only be cleared; '
                 'use self.replace(...) to run other steps, or send this canvas without Arpeggio'

@@ -83,6 +83,11 @@ def held(self, key):
         time.sleep(0.02)
 
 
+@app.task(name='later_ids', bind=True)
+def later_ids(self):
+    return [step['options']['task_id'] for step in self.request.chain]
+
+
 @app.task(name='told')
 def told(request, exc, traceback, key):
     notes.rpush(key, request.id)
