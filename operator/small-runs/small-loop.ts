@@ -3,6 +3,7 @@ import type { AddVerdict, SmallAnswer, SmallChange, SmallEnd } from '#io/objectl
 import { isSameSmallState, smallStateText, type Waits } from '#io/objectless/small-state.ts';
 import type { Host } from '../runs/guest-runs.ts';
 import { Alarms } from './alarms.ts';
+import { Pace } from './pace.ts';
 import type { Place, Places } from './places.ts';
 import type { SmallRoll } from './small-roll.ts';
 import type { SmallRun } from './small-run.ts';
@@ -51,6 +52,7 @@ export class SmallLoop {
   #drowsy: SmallRun[] = [];
   readonly #ends = new Map<SmallRun, SmallEnd>();
   readonly #alarms: Alarms<SmallRun>;
+  readonly #pace = new Pace();
   #isAsked = false;
   #isDriving = false;
   #isClosed = false;
@@ -73,7 +75,11 @@ export class SmallLoop {
     this.#isAsked = true;
     if (this.#isDriving) return;
     this.#isDriving = true;
-    this.#parts.host.clock.soon(() => void this.#drive());
+    const { clock } = this.#parts.host;
+    const isFull = this.#awake.size >= runsAtOnce || this.#drowsy.length > 0;
+    const waitMs = isFull ? 0 : this.#pace.waitMs(this.#parts.roll.sending.size, clock.nowMs());
+    if (waitMs > 0) clock.after(waitMs, () => void this.#drive());
+    else clock.soon(() => void this.#drive());
   }
 
   /** Moves the record of a run whose client knows its end. */
@@ -155,6 +161,7 @@ export class SmallLoop {
       if (batch.adds.length + batch.turns.size >= runsAtOnce) break;
     }
     this.#publish(batch);
+    this.#pace.notePass(batch.turns.size, this.#parts.host.clock.nowMs());
     return batch;
   }
 

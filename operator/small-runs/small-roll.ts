@@ -11,8 +11,9 @@ import type { Place, Places } from './places.ts';
 import { SmallRun, type RunKeeper, type Stage } from './small-run.ts';
 import { emptyTally, type QueueTally, type SmallMemory } from './small-tallies.ts';
 
-/** A run that has taken no turn for so long is closed. */
+/** A run that has taken no turn for so long is closed. One that stands in a line would be read again when its turn comes. */
 const idleMs = 3_000;
+const idleInLineMs = 20_000;
 const closedAtOnce = 2_000;
 /** A run that waits among so many is closed at once: it would be before its turn comes. */
 const crowd = 8_000;
@@ -126,10 +127,10 @@ export class SmallRoll {
   }
 
   closeIdle(): void {
-    const sinceMs = this.#options.nowMs() - idleMs;
+    const nowMs = this.#options.nowMs();
     let left = closedAtOnce;
     for (const run of this.#opened.keys())
-      if ((run.opened?.usedAtMs ?? 0) < sinceMs && this.#closeIfQuiet(run) && (left -= 1) === 0) return;
+      if (isIdle(run, nowMs) && this.#closeIfQuiet(run) && (left -= 1) === 0) return;
   }
 
   /** Forgets all that the store has not acknowledged of a run. */
@@ -202,10 +203,15 @@ export class SmallRoll {
   }
 }
 
+const isHeld = ({ kind }: Place): boolean => kind === 'Held';
 const isSent = ({ kind }: Place): boolean => kind === 'Sent';
 const isResting = ({ kind }: Place): boolean => kind === 'Resting';
 const isScheduled = ({ kind }: Place): boolean => kind === 'Scheduled';
 const runs = (places: readonly Place[]): boolean => places.length === 0 || !places.every(isScheduled);
+
+function isIdle({ opened, places }: SmallRun, nowMs: number): boolean {
+  return nowMs - (opened?.usedAtMs ?? 0) > (places.some(isHeld) ? idleInLineMs : idleMs);
+}
 
 function waitsLong({ places }: SmallRun): boolean {
   return places.length > 0 && places.every(({ tasks }) => tasks > crowd);
