@@ -45,10 +45,12 @@ function message(id: string, task = 'nap', args: readonly unknown[] = [id, 0]): 
 
 test('an acknowledgement follows the result, within the next request or else alone, and an early one never waits', async () => {
   const client = server.client();
-  const pod = await startLaunched({ app: pods, redisUrl: server.url(), podUid: 'pod' });
+  // Before anybody talks: ioredis breaks if the first watched command arrives together with the answer to MONITOR.
+  await client.ping();
   const monitor = await client.monitor();
+  onTestFinished(() => monitor.disconnect());
+  const pod = await startLaunched({ app: pods, redisUrl: server.url(), podUid: 'pod' });
   onTestFinished(async () => {
-    monitor.disconnect();
     await pod.stop(0);
   });
   const seen: string[][] = [];
