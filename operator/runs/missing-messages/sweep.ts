@@ -29,6 +29,12 @@ interface Ready {
   readonly bytes: number;
 }
 
+interface Unended {
+  readonly silent: readonly Outstanding[];
+  /** Those of them whose stored state is RETRY. */
+  readonly retried: ReadonlySet<Outstanding>;
+}
+
 export interface SweepParts {
   readonly drivers: () => Iterable<RunDriver>;
   /** The guests of the engine that this sweep is to look at. */
@@ -122,17 +128,22 @@ export class Sweep {
 
   /** The attempts that have no result, and of which no worker says that it has or had them. */
   async #unexplained(batch: readonly Outstanding[]): Promise<Unaccounted> {
-    return this.#holders.unaccounted(await this.#look(batch));
+    const { silent, retried } = await this.#look(batch);
+    const unaccounted = await this.#holders.unaccounted(silent);
+    // RETRY also stands during the next run of a task, but then its holder says so.
+    for (const each of unaccounted.silent) if (retried.has(each)) noteRetry(each);
+    return unaccounted;
   }
 
   /** Hands on the results of attempts that ended, and returns the attempts that did not. */
-  async #look(batch: readonly Outstanding[]): Promise<readonly Outstanding[]> {
+  async #look(batch: readonly Outstanding[]): Promise<Unended> {
     const glances = await this.#ports.results.glance(batch.map(({ id }) => id));
     const ready: Ready[] = [];
     const silent: Outstanding[] = [];
+    const retried = new Set<Outstanding>();
     batch.forEach((each, index) => {
       const glance = glances[index];
-      if (glance !== undefined && statusOf(glance.head) === 'RETRY') noteRetry(each);
+      if (glance !== undefined && statusOf(glance.head) === 'RETRY') retried.add(each);
       if (glance === undefined || !mayHaveEnded(glance.head)) silent.push(each);
       else if (!this.#isTooLarge(each, glance)) ready.push({ outstanding: each, bytes: glance.bytes });
     });
@@ -145,7 +156,7 @@ export class Sweep {
         else silent.push(each);
       });
     }
-    return silent;
+    return { silent, retried };
   }
 
   /** A result that is longer than a run may keep is not fetched. The run is only told its length. */
@@ -180,10 +191,11 @@ export class Sweep {
   }
 }
 
-/** A task whose retry went unheard would count as queued, and keep its place in the window, for its whole countdown. */
+/** A task whose retry went unheard would count as queued or running, and keep its place in the window, for its whole countdown. */
 function noteRetry({ driver, step, member, attempt, id, slot }: Outstanding): void {
   const { identity, view } = driver.run;
-  if (slotStateAt(view.state.slots, slot) === 'Published' && taskIdOf(identity, { step, member, attempt }) === id)
+  const state = slotStateAt(view.state.slots, slot);
+  if ((state === 'Published' || state === 'Running') && taskIdOf(identity, { step, member, attempt }) === id)
     driver.observe({ step, member, attempt, seen: 'Retrying' });
 }
 
