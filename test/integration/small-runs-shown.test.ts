@@ -164,6 +164,9 @@ describe.concurrent('a small run', () => {
   }) => {
     const id = await sendSmall(chain(call('gate', 'open'), call('gate', 'open', { queue: 'crowded' })));
     await expect.poll(() => site.client.llen('crowded')).toBe(1);
+    // A list shows any 500 results, and the runs that follow store their progress.
+    const results = await list<{ metadata: { name: string } }>('taskresults', `workflow=${nameOf(id)}`);
+    expect(results).toMatchObject([{ state: 'SUCCESS' }]);
     await Promise.all(Array.from({ length: 1_010 }, () => site.send(call('gate', 'open', { queue: 'crowded' }))));
     await expect
       .poll(() => read('backlogs/crowded'), { interval: 500 })
@@ -171,7 +174,7 @@ describe.concurrent('a small run', () => {
     const queued = await list('queuedtasks', 'queue=crowded');
     expect(queued.filter(({ workflow }) => String(workflow).startsWith('canvas-'))).toHaveLength(64);
     expect(queued[0]).toMatchObject({ workflow: nameOf(id) });
-    expect(await list('taskresults', `workflow=${nameOf(id)}`)).toMatchObject([{ state: 'SUCCESS' }]);
+    expect(await read(`taskresults/${results[0]!.metadata.name}`)).toMatchObject({ workflow: nameOf(id) });
     expect(await list('canvasruns', `metadata.name=${nameOf(id)}`)).toMatchObject([{ status: { progress: '1/2' } }]);
     expect(await list('canvasruns', `metadata.name=${nameOf(id)},state=Failed`)).toEqual([]);
     for (const text of [id, nameOf(id).toUpperCase()])
