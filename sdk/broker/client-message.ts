@@ -8,6 +8,7 @@ import { headerFields } from '#core/celery/client-headers.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { runTask } from '#core/from-celery/judge-message.ts';
 import type { Publication } from '#io/brokers/broker.ts';
+import { runningTaskId } from '#worker/tasks/running-task-id.ts';
 import { encodeNamed, isSingleTask, signatureText, wirePriority, type CanvasNode } from '../canvas-node.ts';
 import type { Sending } from '../transport.ts';
 
@@ -25,8 +26,11 @@ type Draft = Omit<TaskMessageDraft, 'deliveryTag'>;
 
 export function messageOf(sending: Sending, facts: MessageFacts): ClientMessage {
   const draft = draftOf(sending, facts);
-  const text = encodeTaskMessage({ ...draft, deliveryTag: randomUUID(), origin: 'arpeggio-client' });
-  return { queue: draft.queue, priority: draft.priority ?? 0, text, isForOperator: draft.task === runTask };
+  const isForOperator = draft.task === runTask;
+  // By its parent the operator knows that a canvas may borrow the place of the run that waits for it.
+  const parentId = (isForOperator ? runningTaskId() : undefined) ?? null;
+  const text = encodeTaskMessage({ ...draft, parentId, deliveryTag: randomUUID(), origin: 'arpeggio-client' });
+  return { queue: draft.queue, priority: draft.priority ?? 0, text, isForOperator };
 }
 
 /** A single task that names its queue goes there, as in Celery. Only the operator knows where others go, and has the cache. */

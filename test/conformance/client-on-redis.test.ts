@@ -2,6 +2,8 @@ import { chain, Client } from 'arpeggio/client';
 import type { Redis } from 'ioredis';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { rulesText } from '#core/traffic/traffic-rules.ts';
+import { sendersOfMessage } from '#operator/controllers/canvas/read-canvas.ts';
+import { runWithin, type TaskContext } from '#worker/tasks/context.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const redis = redisOfFile();
@@ -85,4 +87,16 @@ test('a look is not overtaken by a later forget, and calls are not lost to a lat
   app = new Client({ broker: redis.url(), results: redis.url() });
   const [{ id }] = await Promise.all([canvasOf(1).delay(), app.close()]);
   expect(await idsIn('workflows')).toEqual([id]);
+});
+
+test('a canvas names the task that sends it, also among those of others that leave together', async () => {
+  const sendIn = (id: string) =>
+    runWithin({ context: () => ({ request: { id } }) as TaskContext, takeError: () => undefined }, async () => {
+      await Promise.resolve();
+      return canvasOf(1).delay();
+    });
+  const results = await Promise.all([sendIn('one'), sendIn('two'), canvasOf(1).delay()]);
+  const texts = await admin.lrange('workflows', 0, -1);
+  const senders = results.map(({ id }) => sendersOfMessage(texts.find((text) => text.includes(id))!));
+  expect(senders).toEqual([['one'], ['two'], []]);
 });

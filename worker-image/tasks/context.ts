@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { CallHost, LogLevel, TaskRequest } from './call.ts';
 import { encodeValue } from './encode-value.ts';
 import { RetryRequest, unknownRetryOptions, type RetryOptions } from './retry.ts';
+import { shareRunningTaskId } from './running-task-id.ts';
 
 type Log = (message: string, fields?: Readonly<Record<string, unknown>>) => void;
 
@@ -34,6 +35,7 @@ interface Origin {
 }
 
 const running = new AsyncLocalStorage<Origin>();
+const findTaskId = (): string | undefined => running.getStore()?.context?.().request.id;
 
 /** The context of the task that calls this function, directly or through other functions. Throws outside a task. */
 export function current(): TaskContext {
@@ -43,6 +45,8 @@ export function current(): TaskContext {
 }
 
 export function runWithin<T>(origin: Origin, call: () => T): T {
+  // Not at import, because a task module may bring a second copy of this file, which runs no tasks.
+  shareRunningTaskId(findTaskId);
   return running.run(origin, call);
 }
 
