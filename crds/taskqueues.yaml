@@ -293,6 +293,90 @@ spec:
                   maxLength: 20
                   pattern: ^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$
                   nullable: true
+                perKey:
+                  type: object
+                  properties:
+                    key:
+                      type: string
+                      maxLength: 255
+                      pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)$
+                      description: 'Where a message has its key: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. Messages without one take turns as one key, without limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.'
+                    maxInFlight:
+                      description: How many tasks of one key workers may have at the same time. 1 makes it a mutex.
+                      type: integer
+                      minimum: 1
+                      maximum: 10000
+                      format: int64
+                      nullable: true
+                    rateLimit:
+                      description: 'How many tasks of one key may start in a second, minute or hour: 10/s, 5/m or 100/h.'
+                      type: string
+                      maxLength: 20
+                      pattern: ^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$
+                      nullable: true
+                  required:
+                    - key
+                  description: Lets the keys of this queue, such as tenants, take turns, and limits each. Within a key the order stays. The queue's own limits hold as well.
+                  nullable: true
+                unique:
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      task:
+                        type: string
+                        minLength: 1
+                        maxLength: 255
+                        description: The name of the task.
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^[^\s*?[\]]+( +[^\s*?[\]]+)*$")
+                            message: 'is no task name: it may not hold any of * ? [ ], or blanks at its ends'
+                      key:
+                        description: What makes two calls equal, as a path like that of perKey. The default is all arguments. A call without this key is merged with no other, and neither are calls with different keys of perKey.
+                        type: string
+                        maxLength: 255
+                        pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)$
+                        nullable: true
+                      keep:
+                        description: 'First, the default: a new call is merged into an equal one that waits or runs. Last: it replaces one that waits, and runs after one that runs.'
+                        type: string
+                        enum:
+                          - First
+                          - Last
+                      debounce:
+                        description: A call waits until no equal one has come for this long.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: is no duration; write 90s, 1h30m or 7d
+                        nullable: true
+                      maxDelay:
+                        description: How long debounce may hold a call back in all. The default is 10 times debounce.
+                        type: string
+                        maxLength: 32
+                        x-kubernetes-validations:
+                          - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                            message: is no duration; write 90s, 1h30m or 7d
+                        nullable: true
+                    required:
+                      - task
+                    x-kubernetes-validations:
+                      - rule: '!has(self.maxDelay) || has(self.debounce)'
+                        message: maxDelay limits debounce; set that too
+                    description: A task whose equal calls are merged.
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys:
+                    - task
+                  description: Tasks whose equal calls run once. The caller of a merged call gets the outcome of the one that runs.
+                  nullable: true
+                maxParked:
+                  type: string
+                  maxLength: 8
+                  pattern: ^[1-9][0-9]{0,5}(Ki|Mi|Gi)$
+                  description: 'Only for RabbitMQ with perKey or unique: the size of all messages that may wait in Redis for their keys. Further ones stay in RabbitMQ, in their order. The default is 192Mi.'
+                  nullable: true
                 etaWaitsIn:
                   description: 'Where a message waits for its eta or countdown. Redis, the default: in a schedule, where it needs no pod. Worker: in the memory of a worker, as in Celery, where it passes paused and rateLimit. A change to Worker returns all scheduled messages to the queue.'
                   type: string
@@ -382,6 +466,8 @@ spec:
                   message: 'maxPriority is for classic queues: RabbitMQ refuses it for a quorum queue, which has priorities by itself'
                 - rule: '!has(self.canvases) || (!has(self.maxInFlight) && !has(self.rateLimit))'
                   message: maxInFlight and rateLimit are for tasks; for canvases, canvases.maxRunning limits the Workflows
+                - rule: '!has(self.canvases) || (!has(self.perKey) && !has(self.unique))'
+                  message: perKey and unique are for tasks; set them on the queues to which the tasks of these canvases go
                 - rule: '!has(self.canvases) || !has(self.weight)'
                   message: weight is for queues of WorkerPools, and no pool serves a queue of canvases
               description: A queue, and the tasks that go there.
@@ -482,6 +568,18 @@ spec:
                     description: A place that the queue had.
                 waiting:
                   description: Messages in the broker that no worker has taken. Absent while it is not known.
+                  type: integer
+                  minimum: 0
+                  maximum: 2147483647
+                  format: int64
+                parked:
+                  description: 'With perKey or unique: how many of the waiting messages are sorted by key in Redis, merged ones included. Absent while it is not known.'
+                  type: integer
+                  minimum: 0
+                  maximum: 2147483647
+                  format: int64
+                merged:
+                  description: 'With unique: how many calls were merged into others since the queue got its rules.'
                   type: integer
                   minimum: 0
                   maximum: 2147483647

@@ -1,54 +1,18 @@
 import { z } from 'zod';
 import type { apiVersion } from './api-group.ts';
 import { conditionsSchema, observedGeneration } from './condition.ts';
-import { limits } from '#core/base/limits.ts';
 import { deadLettersSchema } from './dead-letters.ts';
+import { maxParkedSchema, perKeySchema, rateLimit, uniqueSchema } from './key-rules-of.ts';
 import { largeValuesSchema } from './large-values.ts';
-import { count, objectName, span, timestamp } from './leaf.ts';
+import { count, objectName, timestamp } from './leaf.ts';
 import { queueArgumentsSchema } from './queue-arguments.ts';
+import { canvasesSchema } from './queue-canvases.ts';
 import { queueName } from './queue-name.ts';
 import { queueRetrySchema } from './retry.ts';
 import type { ObjectMetadata } from './object-metadata.ts';
 
 /** The name of the connection Secret that is used when a TaskQueue names none. */
 export const defaultConnectionName = 'arpeggio';
-
-/** The defaults of `canvases`. They are not written into stored specs. */
-export const canvasDefaults = {
-  maxRunning: 100,
-  maxRunningObjectless: 1_000,
-  maxFinished: 1_000,
-  ttlAfterFinished: '24h',
-} as const;
-
-const canvasesSchema = z.strictObject({
-  maxRunning: z
-    .int()
-    .min(1)
-    .max(limits.runningCanvases)
-    .exactOptional()
-    .describe(
-      `How many of these canvases may run at the same time. Further messages wait in the queue. A run lends its place to one canvas at a time that its tasks send. Runs that only wait for a countdown or an eta do not count. Without this field canvases begin at once, and at most ${canvasDefaults.maxRunning} live ones have a Workflow, or ${canvasDefaults.maxRunningObjectless} with workflowAfter. The others get theirs later.`,
-    ),
-  maxFinished: z
-    .int()
-    .min(0)
-    .max(limits.runningCanvases)
-    .exactOptional()
-    .describe(
-      `How many of these Workflows are kept after they have ended. If there are more, the oldest are deleted early. The default is ${canvasDefaults.maxFinished}.`,
-    ),
-  ttlAfterFinished: span()
-    .exactOptional()
-    .describe(
-      `How long each of these Workflows is kept after it has ended, unless the client sets another time. The default is ${canvasDefaults.ttlAfterFinished}.`,
-    ),
-  workflowAfter: span()
-    .exactOptional()
-    .describe(
-      'With this field a run lives in Redis alone. It gets its Workflow when its tasks have run for this long, such as 10s, when it fails, or when it is asked for. Time in a queue does not count. Without this field, each canvas gets a Workflow.',
-    ),
-});
 
 const taskOrGlob = () =>
   z
@@ -120,17 +84,14 @@ export const taskQueueSpecSchema = z
       .describe(
         'How many tasks of this queue workers may have at the same time, across all pods. Other tasks wait in the queue, and no pods are started for them.',
       ),
-    rateLimit: z
-      .string()
-      .max(20)
-      .regex(
-        /^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$/,
-        'is no rate above 0: write 10/s, 5/m or 100/h, or paused: true to stop the queue',
-      )
+    rateLimit: rateLimit()
       .exactOptional()
       .describe(
         "How many tasks of this queue may start in a second, minute or hour, across all pods: 10/s, 5/m or 100/h. The starts are evenly spaced. The limit is for the whole queue, whereas Celery's rate_limit is for each worker.",
       ),
+    perKey: perKeySchema.exactOptional(),
+    unique: uniqueSchema.exactOptional(),
+    maxParked: maxParkedSchema.exactOptional(),
     etaWaitsIn: z
       .enum(['Redis', 'Worker'])
       .exactOptional()
@@ -163,6 +124,10 @@ export const taskQueueSpecSchema = z
       {
         rule: '!has(self.canvases) || (!has(self.maxInFlight) && !has(self.rateLimit))',
         message: 'maxInFlight and rateLimit are for tasks; for canvases, canvases.maxRunning limits the Workflows',
+      },
+      {
+        rule: '!has(self.canvases) || (!has(self.perKey) && !has(self.unique))',
+        message: 'perKey and unique are for tasks; set them on the queues to which the tasks of these canvases go',
       },
       {
         rule: '!has(self.canvases) || !has(self.weight)',
@@ -209,6 +174,14 @@ export const taskQueueStatusSchema = z
     waiting: count()
       .exactOptional()
       .describe('Messages in the broker that no worker has taken. Absent while it is not known.'),
+    parked: count()
+      .exactOptional()
+      .describe(
+        'With perKey or unique: how many of the waiting messages are sorted by key in Redis, merged ones included. Absent while it is not known.',
+      ),
+    merged: count()
+      .exactOptional()
+      .describe('With unique: how many calls were merged into others since the queue got its rules.'),
     held: count()
       .exactOptional()
       .describe(

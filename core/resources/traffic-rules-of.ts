@@ -2,9 +2,11 @@ import { parseRateLimitMs } from '../celery/rate-limit.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { TrafficRules } from '../traffic/traffic-rules.ts';
+import { keyRulesOf, type KeyedSpec } from './key-rules-of.ts';
 import type { TaskQueueSpec } from './task-queue.ts';
 
-type RuledSpec = Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight' | 'canvases' | 'deadLetters'>;
+type RuledSpec = KeyedSpec &
+  Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight' | 'canvases' | 'deadLetters'>;
 
 /** The rules of a TaskQueue. Undefined if it has none. */
 export function trafficRulesOf(spec: RuledSpec): TrafficRules | undefined {
@@ -16,6 +18,7 @@ export function trafficRulesOf(spec: RuledSpec): TrafficRules | undefined {
     everyMs: everyMs > 0 ? everyMs : undefined,
     weight: weight === 1 ? undefined : weight,
     takesCanvases: canvases === undefined ? undefined : true,
+    byKey: keyRulesOf(spec),
     keptFailures: keptFailuresOf(spec),
   });
   return Object.keys(rules).length === 0 ? undefined : rules;

@@ -1,3 +1,5 @@
+import { keyRulesText, parseKeyRules, type KeyRules } from './key-rules.ts';
+
 /** What workers may take from a queue, all workers of the cluster together. */
 export interface TrafficRules {
   readonly isPaused?: boolean;
@@ -7,6 +9,7 @@ export interface TrafficRules {
   readonly everyMs?: number;
   /** How often the queue is served first, beside others of the same worker. Default: 1. */
   readonly weight?: number;
+  readonly byKey?: KeyRules;
   /** The operator takes the messages, as canvases. `arpeggio_celery` sends none to a queue without this. */
   readonly takesCanvases?: boolean;
   /**
@@ -61,6 +64,12 @@ export function nextAfter(
 
 /** Reads what `rulesText` has written. */
 export function parseRules(text: string): TrafficRules {
+  const [, own = text, reallyPaused, byKey] = /^((?:\d+ ){4}\d+) (\d) (.*)$/s.exec(text) ?? [];
+  const rules = parseOwnRules(own);
+  return byKey === undefined ? rules : { ...rules, isPaused: reallyPaused === '1', byKey: parseKeyRules(byKey) };
+}
+
+function parseOwnRules(text: string): TrafficRules {
   const [paused = 0, maxInFlight = 0, everyUs = 0, weight = 1, canvases = 0] = text.split(' ').map(Number);
   return {
     isPaused: paused === 1,
@@ -81,8 +90,17 @@ export function storedText(rules: TrafficRules | undefined): string | undefined 
 /**
  * The rules as brokers store them: whether the queue is paused, `maxInFlight`, microseconds between two tasks, and the
  * weight if it is not 1. A queue for canvases always has its weight, and then a 1.
+ *
+ * To workers that know no rules by key, a queue with such rules looks paused: they would break its mutex. Whether it
+ * really is follows as the sixth number, and then `keyRulesText`.
  */
-export function rulesText(rules: TrafficRules): string {
+export function rulesText({ byKey, ...rules }: TrafficRules): string {
+  if (byKey === undefined) return ownRulesText(rules);
+  const own = ownRulesText({ ...rules, isPaused: true, weight: 1, takesCanvases: false });
+  return [own, rules.weight ?? 1, 0, rules.isPaused === true ? 1 : 0, keyRulesText(byKey)].join(' ');
+}
+
+function ownRulesText(rules: TrafficRules): string {
   const { isPaused = false, maxInFlight = 0, everyMs = 0, weight = 1 } = rules;
   const more = rules.takesCanvases === true ? [weight, 1] : weight === 1 ? [] : [weight];
   return [isPaused ? 1 : 0, maxInFlight, Math.round(everyMs * 1_000), ...more].join(' ');

@@ -126,6 +126,21 @@ export class BrokerKeys {
     return `${this.#prefix}arp:eta:`;
   }
 
+  /** What the keys begin with in which the messages of a queue wait by key (`key-lines/open-lines.lua`). */
+  lines(queue: string): string {
+    return `${this.#prefix}arp:lines:${queue}$`;
+  }
+
+  /** The queues that have such keys. */
+  get linedQueues(): string {
+    return `${this.#prefix}arp:lined`;
+  }
+
+  /** The tags of running tasks whose messages have left this book, given by its whole key. It expires by itself. */
+  earlyTags(book: string): string {
+    return `${this.#prefix}arp:early:${book}`;
+  }
+
   /** What the keys of the beats of pools begin with. The name of the app follows (`redis/read-beat.ts`). */
   get beat(): string {
     return `${this.#prefix}arp:beat:`;
@@ -187,3 +202,9 @@ export const DEATH_SECONDS = 86_400;
 
 /** How long a mark is kept: longer than any message should wait. */
 export const MARKED_SECONDS = 7 * 86_400;
+
+/** One call to the schedule handles so many messages at most. */
+export const MESSAGES_A_CALL = 200;
+
+/** How long the schedule remembers a revoked id: as long as Celery's workers do. */
+export const REVOKED_MS = 3 * 3_600_000;

@@ -7,6 +7,8 @@ export interface Delivery {
   readonly text: string;
   /** The message was withdrawn although it could not be found in its queue. The worker must not run it. */
   readonly isWithdrawn?: boolean;
+  /** The message has waited by key. With RabbitMQ, only Redis has it. */
+  readonly isLined?: boolean;
   /** Set if the task may have killed a worker that also ran other tasks. */
   readonly suspicion?: Suspicion;
 }

@@ -2,7 +2,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
-import { canvasDefaults } from '#core/resources/task-queue.ts';
+import { canvasDefaults } from '#core/resources/queue-canvases.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { droppedAtOnce, type ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { ConnectionRef, OpenConnection } from '../connections/connection-state.ts';

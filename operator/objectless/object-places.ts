@@ -1,5 +1,6 @@
 import { limits } from '#core/base/limits.ts';
-import { canvasDefaults, type TaskQueue } from '#core/resources/task-queue.ts';
+import { canvasDefaults } from '#core/resources/queue-canvases.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 

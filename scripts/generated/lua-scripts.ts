@@ -1,12 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { limits } from '#core/base/limits.ts';
-import { givenListsTask, givenValuesHeader, givenValuesTask } from '#core/celery/large-value.ts';
+import { givenListsTask, givenValuesHeader, givenValuesTask, markKey } from '#core/celery/large-value.ts';
+import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { keyHeader } from '#core/celery/task-message.ts';
 import { markLength } from '#core/queue-contents/content-name.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
-import { BELL_BYTES, BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { BELL_BYTES, BrokerKeys, MESSAGES_A_CALL, REVOKED_MS } from '#io/brokers/broker-keys.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#io/brokers/redis/list-contents.ts';
 import { ROOT } from '../command.ts';
 
@@ -20,6 +22,7 @@ const shared: Readonly<Record<string, string>> = {
   takeFromRedis: 'io/brokers/redis/held-messages/take.lua',
   listTags: 'io/brokers/redis/held-messages/list-tags.lua',
   handBack: 'io/brokers/redis/held-messages/hand-back.lua',
+  endUnique: 'io/brokers/key-lines/end-unique.lua',
   countJoined: 'io/values/redis/count-joined.lua',
   writeLogs: 'io/logs/write-logs.lua',
 };
@@ -30,6 +33,9 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   searchList: 'io/brokers/redis/search-list.lua',
   searchQueue: 'io/brokers/redis/waiting/search-queue.lua',
   searchSchedule: 'io/brokers/redis/waiting/search-schedule.lua',
+  scheduleFunctions: 'io/brokers/redis/schedule-functions.lua',
+  tendLines: 'io/brokers/key-lines/tend-lines.lua',
+  linesById: 'io/brokers/key-lines/by-id.lua',
   ring: 'io/brokers/redis/ring.lua',
   writeObjectless: 'io/objectless/redis/write.lua',
   writeSmall: 'io/objectless/redis/write-small.lua',
@@ -45,11 +51,17 @@ const ofLauncher: Readonly<Record<string, string>> = {
   storeIfFree: 'io/results/redis/store-if-free.lua',
 };
 
+const keys = new BrokerKeys('');
+
 /** A script may use these names: their values are put in. */
 const constants: Readonly<Record<string, number | string>> = {
   ...{ BELL_BYTES, CATCH_UP_MS, HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, MARK_LENGTH: markLength },
-  ...{ FETCHED_BYTES: limits.fetchedBytes, DROPS_KEY: new BrokerKeys('').drops, KEY_HEADER: keyHeader },
+  ...{ FETCHED_BYTES: limits.fetchedBytes, DROPS_KEY: keys.drops, KEY_HEADER: keyHeader },
   ...{ GIVEN_VALUES_TASK: givenValuesTask, GIVEN_LISTS_TASK: givenListsTask, GIVEN_VALUES_HEADER: givenValuesHeader },
+  ...{ MESSAGES_A_CALL, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
+  ...{ LINES_KEY: keys.lines('').slice(0, -1), LINED_QUEUES_KEY: keys.linedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
+  ...{ BELL_KEY: keys.bell(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
+  ...{ UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
   ...{ LOG_NAMESPACE_BYTES: logLimits.namespaceBytes, LOG_AGE_MS: logLimits.ageMs },
 };
 

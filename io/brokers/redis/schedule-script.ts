@@ -1,6 +1,5 @@
-import { BrokerKeys, MARKED_SECONDS } from '../broker-keys.ts';
-import { MESSAGES_A_CALL, REVOKED_MS, scheduleFunctions } from './schedule-functions.ts';
-import { ringLua } from '../lua-scripts.ts';
+import { BrokerKeys, MARKED_SECONDS, MESSAGES_A_CALL, REVOKED_MS } from '../broker-keys.ts';
+import { ringLua, scheduleFunctionsLua } from '../lua-scripts.ts';
 
 /** One call stops after about so many bytes. */
 const BYTES_A_CALL = 2 * 1024 * 1024;
@@ -24,7 +23,7 @@ const keys = new BrokerKeys('');
  * Two messages with the same id and the same `copy` are one. A message without a list belongs to RabbitMQ: `release` lends
  * it to the caller, who sends it and then calls `confirm`.
  */
-export const scheduleScript = `${ringLua}${scheduleFunctions}
+export const scheduleScript = `${ringLua}local prefix = ARGV[1]${scheduleFunctionsLua}
 local operations = {}
 
 -- The two keys of the worker's books, then for each message: queue, list, id, copy, tag (empty if it is not in the

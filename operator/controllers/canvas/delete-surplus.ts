@@ -1,4 +1,5 @@
-import { canvasDefaults, type TaskQueue } from '#core/resources/task-queue.ts';
+import { canvasDefaults } from '#core/resources/queue-canvases.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';

@@ -1,4 +1,4 @@
-import { canvasDefaults } from '#core/resources/task-queue.ts';
+import { canvasDefaults } from '#core/resources/queue-canvases.ts';
 import type { Chance } from '../kernel/chance.ts';
 import type { FaultKind } from '../kernel/faults.ts';
 import { replaced } from '../replaced.ts';

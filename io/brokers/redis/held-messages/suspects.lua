@@ -54,7 +54,8 @@ local function putBackSkipped(list)
   if not list.skipped then return end
   local copiedBytes = 0
   for at = #list.skipped, 1, -1 do
-    redis.call('RPUSH', list.key, list.skipped[at])
+    -- Lines keep a message until it is taken.
+    if not list.lines then redis.call('RPUSH', list.key, list.skipped[at]) end
     copiedBytes = copiedBytes + #list.skipped[at]
   end
   facts.leavesSome = true
@@ -66,7 +67,7 @@ local function takeSuspectsFirst(list, takeFrom)
   if death then
     list.isClosed, facts.leavesSome = true, true
   elseif wanted(list) > 0 then
-    local front = redis.call('LINDEX', list.key, -1) or ''
+    local front = (list.lines and list.lines.nextText() or not list.lines and redis.call('LINDEX', list.key, -1)) or ''
     death, atOnce = suspicionIn(front)
     if death and atWork + taken >= atOnce then closeToBusyWorkers(list, death, #front) end
   end

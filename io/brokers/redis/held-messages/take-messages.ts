@@ -38,6 +38,8 @@ export interface Claimed {
   readonly makesRoom: boolean;
   /** What may still be taken now from the queues that have rules. */
   readonly left: ReadonlyMap<string, Left>;
+  /** With a queue that has `perKey` or `unique`: when to claim again, even if no list gets a message. */
+  readonly againMs?: number | undefined;
 }
 
 export const nothingClaimed: Claimed = { deliveries: [], leavesSome: false, makesRoom: false, left: new Map() };
@@ -55,6 +57,8 @@ interface Facts {
   readonly makesRoom?: true;
   readonly suspects?: readonly { readonly at: number; readonly death: string; readonly atOnce: number }[];
   readonly withdrawn?: readonly number[];
+  readonly lined?: readonly number[];
+  readonly againMs?: number;
   readonly limited?: readonly (Left & { readonly queue: string })[];
   readonly weights?: readonly { readonly queue: string; readonly weight: number }[];
 }
@@ -129,11 +133,13 @@ function claimedOf(deliveries: Delivery[], facts: Facts): Claimed {
     if (delivery !== undefined) deliveries[at] = { ...delivery, ...fields };
   };
   for (const at of facts.withdrawn ?? []) add(at, { isWithdrawn: true });
+  for (const at of facts.lined ?? []) add(at, { isLined: true });
   for (const { at, ...suspicion } of facts.suspects ?? []) add(at, { suspicion });
   return {
     deliveries,
     leavesSome: facts.leavesSome === true,
     makesRoom: facts.makesRoom === true,
+    againMs: facts.againMs,
     left: new Map(facts.limited?.map(({ queue, count, againMs }) => [queue, { count, againMs }])),
   };
 }

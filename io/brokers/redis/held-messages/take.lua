@@ -28,8 +28,10 @@
 --   withdrawn   [at] of the messages whose task was cancelled
 --   limited     [{queue, count, againMs, hasMessages}]: how many tasks may still begin, and if none, when to look again
 --   weights     [{queue, weight}]
+--   lined       [at] of the messages that come from the lines of a queue with `perKey` or `unique`
+--   againMs     with such a queue: ask again after this time, or when a task has ended, even if no list gets a message
 
---include ../ring.lua
+--include ../../key-lines/open-lines.lua
 --include ../../queue-rules.lua
 
 local book, index = KEYS[1], KEYS[2]
@@ -67,9 +69,8 @@ local function look(queue, s, key)
   end
   return length ~= 0
 end
-for q, name in ipairs(request.queues) do
-  local queue, keys = {name = name, number = q - 1, waiting = 0, tags = {}}, {}
-  queues[q] = queue
+local function lookIntoLists(queue)
+  local name, keys = queue.name, {}
   look(queue, 1, worker.lists .. name .. request.steps[1])
   -- Behind a backlog, only a suspect could be reached in a less urgent list.
   if #request.steps > 1 and (queue.waiting <= most or hasDeaths) then
@@ -80,17 +81,40 @@ for q, name in ipairs(request.queues) do
     end
   end
 end
-local time = (isAnyFilled or hasRules) and redis.call('TIME')
+local time = hasRules and redis.call('TIME')
+-- The lines of a queue stand for all its lists, in the step of their next message.
+local function lookIntoLines(queue)
+  local lines = openLines(worker.lists, queue.name, queue.rule, time)
+  lines.tend(request.steps, book .. '\n' .. worker.tagHead)
+  queue.lines = lines
+  local rank, s = lines.nextRank(), 1
+  if not rank then return end
+  while s < #request.steps and tonumber(string.match(request.steps[s + 1], '%d$') or 0) <= rank do s = s + 1 end
+  listsByStep[s], isAnyFilled = listsByStep[s] or {}, true
+  local number = (s - 1) * #request.queues + queue.number
+  table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number})
+end
+for q, name in ipairs(request.queues) do
+  local queue = {name = name, number = q - 1, waiting = 0, tags = {}, merged = 0}
+  queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
+  if hasKeyRules(queue.rule) then lookIntoLines(queue) else lookIntoLists(queue) end
+end
+time = time or (isAnyFilled and redis.call('TIME'))
 -- If the book has another type, the script fails here, before it has taken anything.
 if isAnyFilled then redis.call('HLEN', book) end
 
--- How many more messages may come from this list.
-local function wanted(list)
-  local queue = list.queue
-  queue.starts = queue.starts or (hasRules and startsOf(worker.rules, queue.name, time) or math.huge)
+local function roomLeft()
   if worker.mostBytes and bytes >= worker.mostBytes then return 0 end
-  return math.min(list.left, most - taken, room - atWork - taken, queue.starts - #queue.tags)
+  return math.min(most - taken, room - atWork - taken)
 end
+
+local function startsLeft(queue)
+  queue.starts = queue.starts or (queue.rule and startsOf(worker.rules, queue.name, time) or math.huge)
+  return queue.starts - #queue.tags
+end
+
+-- How many more messages may come from this list.
+local function wanted(list) return math.min(list.left, roomLeft(), startsLeft(list.queue)) end
 
 local entries, scores = {}, {}
 local function enterInBook()
@@ -112,15 +136,19 @@ local function isWithdrawn(text)
   return id and redis.call('ZSCORE', worker.marks, id)
 end
 
-local function take(list, text)
-  local queue, at = list.queue, #entries
+local function nextTag(queue)
   if not queue.tagHead then queue.tagHead, queue.entryEnd = worker.tagHead .. queue.name, ', "", ' .. cjson.encode(queue.name) .. ']' end
-  local tag = queue.tagHead .. format(':%d', first + taken)
+  return queue.tagHead .. format(':%d', first + taken)
+end
+
+-- A merged message runs no task, so the limits of its queue do not count it.
+local function take(list, text, tag, isMerged)
+  local queue, at = list.queue, #entries
   -- Whoever reads the book finds JSON there, also for a text that is no message.
   entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson.encode(text)) .. queue.entryEnd
   -- Whole seconds: Redis would parse every fraction in a small sorted set for each member that it adds.
   scores[at + 1], scores[at + 2] = time[1], tag
-  queue.tags[#queue.tags + 1] = tag
+  if isMerged then queue.merged = queue.merged + 1 else queue.tags[#queue.tags + 1] = tag end
   if hasMarks and isWithdrawn(text) then note('withdrawn', taken) end
   answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
   taken, bytes = taken + 1, bytes + #text
@@ -130,8 +158,22 @@ end
 
 --include suspects.lua
 
+local function takeFromLines(list, share)
+  local before = taken
+  local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
+  while not list.isClosed and taken - before < share and roomLeft() > 0 do
+    local tag = nextTag(list.queue)
+    local text, isMerged = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
+    if not text then break end
+    note('lined', taken)
+    take(list, text, tag, isMerged)
+  end
+  return taken - before
+end
+
 -- Takes up to `share` messages from a list, and returns how many.
 local function takeFrom(list, share)
+  if list.lines then return takeFromLines(list, share) end
   local before = taken
   while not list.isClosed do
     local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
@@ -140,7 +182,7 @@ local function takeFrom(list, share)
     local texts = redis.call('RPOP', list.key, count) or {}
     list.left = #texts < count and 0 or list.left - count
     for at = 1, #texts do
-      if not hasDeaths or mayRun(list, texts[at]) then take(list, texts[at]) end
+      if not hasDeaths or mayRun(list, texts[at]) then take(list, texts[at], nextTag(list.queue)) end
     end
   end
   return taken - before
@@ -170,9 +212,14 @@ end
 if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end
 
 for _, queue in ipairs(queues) do
-  local hasMessages, isOpen = queue.waiting > #queue.tags, true
-  if #queue.tags > 0 then countTaken(worker.rules, queue.name, #queue.tags) end
-  local rule = hasRules and redis.call('HGET', worker.rules, queue.name)
+  local hasMessages, isOpen, hasMerged, rule, lines = queue.waiting > #queue.tags, true, false, queue.rule, queue.lines
+  if #queue.tags + queue.merged > 0 then countTaken(worker.rules, queue.name, #queue.tags + queue.merged) end
+  if lines then
+    lines.finish()
+    hasMessages, hasMerged = lines.hasTurns(), lines.hasMerged()
+    facts.againMs = math.min(facts.againMs or math.huge, lines.againMs())
+    lines.close()
+  end
   if rule then
     noteStarts(worker.rules, queue.name, time, book, queue.tags)
     local count, againMs = startsOf(worker.rules, queue.name, time)
@@ -181,11 +228,12 @@ for _, queue in ipairs(queues) do
     if weight then note('weights', {queue = queue.name, weight = weight}) end
     isOpen = count > 0
   end
-  if hasMessages and isOpen and taken > 0 then facts.hasMore = true end
+  local hasMore = (hasMessages and isOpen) or hasMerged
+  if hasMore and taken > 0 then facts.hasMore = true end
   -- The bell has woken this worker. It rings again for the next one if something is left.
   if worker.bells then
     redis.call('DEL', worker.bells .. queue.name)
-    if hasMessages and isOpen then ring(worker.bells .. queue.name) end
+    if hasMore then ring(worker.bells .. queue.name) end
   end
 end
 answer[1] = cjson.encode(facts)

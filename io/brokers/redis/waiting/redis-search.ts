@@ -5,14 +5,13 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
-import { searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
+import { scheduleFunctionsLua, searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
 import type { FoundMessage, SearchOrder, SearchPlace, SearchStep, WaitingSearch } from '../../waiting-search.ts';
 import { answered } from '../answered.ts';
-import { scheduleFunctions } from '../schedule-functions.ts';
 import { dropNamed } from './drops.ts';
 
 const searchQueue = redisScript(searchQueueLua);
-const searchSchedule = redisScript(scheduleFunctions + searchScheduleLua);
+const searchSchedule = redisScript(`local prefix = ARGV[1]${scheduleFunctionsLua}${searchScheduleLua}`);
 
 /** The names in a place take so many characters at most, because a place travels in a URL. */
 const NAME_CHARACTERS = 3_000;

@@ -1,28 +1,15 @@
-import { markLength } from '#core/queue-contents/content-name.ts';
-import { BrokerKeys } from '../broker-keys.ts';
+-- The data of the schedule, and the functions with which scripts change it. They define `prefix` first.
+--
+-- The keys, after `BrokerKeys.schedule`:
+-- - `entries:<queue>`, a hash: a message's mark → the JSON `[name, list]`, a line break, and its text
+-- - `due:<queue>`, a sorted set: the marks, by the millisecond at which each is due
+-- - `lent:<queue>`, a sorted set: the marks of messages on their way to RabbitMQ, by the time at which they are due again
+-- - `names`, a sorted set in the order of text: `<id>\n<copy>\n<mark>\n<queue>`, where the first two are JSON
+-- - `queues`, a sorted set: the queues that have messages, by the time of their first
+-- - `off`, a set: the queues without a schedule
+-- - `revoked`, a sorted set: ids that were revoked recently, by that time
 
-/** One call handles so many messages at most. */
-export const MESSAGES_A_CALL = 200;
-/** Celery's workers remember revoked ids for the same time. */
-export const REVOKED_MS = 3 * 3_600_000;
-
-const keys = new BrokerKeys('');
-
-/**
- * The data of the schedule, and the Lua functions with which `scheduleScript` changes it.
- *
- * The keys, after `BrokerKeys.schedule`:
- * - `entries:<queue>`, a hash: a message's mark → the JSON `[name, list]`, a line break, and its text
- * - `due:<queue>`, a sorted set: the marks, by the millisecond at which each is due
- * - `lent:<queue>`, a sorted set: the marks of messages on their way to RabbitMQ, by the time at which they are due again
- * - `names`, a sorted set in the order of text: `<id>\n<copy>\n<mark>\n<queue>`, where the first two are JSON
- * - `queues`, a sorted set: the queues that have messages, by the time of their first
- * - `off`, a set: the queues without a schedule
- * - `revoked`, a sorted set: ids that were revoked recently, by that time
- */
-export const scheduleFunctions = `
-local prefix = ARGV[1]
-local base, marked, rules = prefix .. '${keys.schedule}', prefix .. '${keys.marked}', prefix .. '${keys.traffic}'
+local base, marked, rules = prefix .. 'SCHEDULE_KEY', prefix .. 'MARKED_KEY', prefix .. 'RULES_KEY'
 local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
 local time = redis.call('TIME')
 local now = time[1] * 1000 + time[2] / 1000
@@ -39,13 +26,13 @@ local function noteFirst(queue)
   if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
 end
 local function named(start)
-  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\\n', '(' .. start .. '\\v', 'LIMIT', 0, ${MESSAGES_A_CALL})
+  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, MESSAGES_A_CALL)
 end
-local function placeIn(name) return string.match(name, '\\n(%x+)\\n([^\\n]*)$') end
+local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
 local function read(queue, mark)
   local entry = redis.call('HGET', (keysOf(queue)), mark)
   if not entry then return end
-  local at = string.find(entry, '\\n', 1, true)
+  local at = string.find(entry, '\n', 1, true)
   local head = cjson.decode(string.sub(entry, 1, at - 1))
   return string.sub(entry, at + 1), head[1], head[2]
 end
@@ -62,14 +49,14 @@ local function markFor(queue, start)
     if home == queue then return mark end
   end
   local mark = start
-  repeat mark = string.sub(redis.sha1hex(mark), 1, ${markLength}) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
+  repeat mark = string.sub(redis.sha1hex(mark), 1, MARK_LENGTH) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
   return mark
 end
 local function put(queue, list, start, delayMs, text)
   local entries, due, lent = keysOf(queue)
   local mark = markFor(queue, start)
-  local name = start .. '\\n' .. mark .. '\\n' .. queue
-  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\\n' .. text)
+  local name = start .. '\n' .. mark .. '\n' .. queue
+  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
   redis.call('ZADD', names, 0, name)
   redis.call('ZADD', due, whole(now + delayMs), mark)
   -- The message may come back before its sender has confirmed it. The confirmation must not remove it then.
@@ -83,6 +70,5 @@ local function giveStartBack(queue)
   if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
 end
 local function isRevoked(id)
-  return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - ${REVOKED_MS}
+  return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - REVOKED_MS
 end
-`;

@@ -1,0 +1,16 @@
+/*
+ * What workers see of `unique`. The script that hands out messages adds these headers (`io/brokers/key-lines/`).
+ */
+
+/** Header of a survivor: equal calls may wait for its outcome, so its worker reports its end. The value is a text. */
+export const uniqueHeader = 'arpeggio_unique';
+
+/**
+ * Header of a merged message. Its worker does not call the task, but ends it as its survivor has ended. The value is a
+ * text, so that no broker changes its numbers, and that text is a JSON object:
+ *
+ * - `into`: the id of the survivor,
+ * - `status`: `SUCCESS`, `FAILURE` or `IGNORED`,
+ * - `result` and `traceback`, as in a result that Celery stores as JSON.
+ */
+export const mergedHeader = 'arpeggio_merged';

@@ -1,0 +1,54 @@
+/** Where a message has a value: `task`, or `args`, `kwargs` or `headers` and then names and places. */
+export type KeyPath = readonly (string | number)[];
+
+/** Which calls of a task are merged. */
+export interface UniqueRule {
+  /** Default: all arguments. */
+  readonly key?: KeyPath;
+  readonly keepsLast?: true;
+  /** A call waits until no equal one has come for so long, but for `maxDelayMs` at most. */
+  readonly debounceMs?: number;
+  readonly maxDelayMs?: number;
+}
+
+/** `perKey` and `unique` of a queue. */
+export interface KeyRules {
+  /** Without it, no message has a key. */
+  readonly key?: KeyPath;
+  /** For each key. */
+  readonly maxInFlight?: number;
+  readonly everyMs?: number;
+  /** By the name of the task. */
+  readonly unique: Readonly<Record<string, UniqueRule>>;
+  /** No more messages leave RabbitMQ while the parked ones have so many bytes. */
+  readonly parkedBytes: number;
+}
+
+const step = String.raw`\.[^.\[\]\s]+|\[-?[0-9]{1,4}\]`;
+export const keyPathShape: RegExp = new RegExp(
+  String.raw`^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(${step})*)$`,
+);
+
+/** Reads a text that matches `keyPathShape`. A negative place counts from the end. */
+export function parseKeyPath(text: string): KeyPath {
+  return [...text.matchAll(/\[(-?\d+)\]|[^.[\]]+/g)].map(([name, place]) => (place === undefined ? name : +place));
+}
+
+/**
+ * The end of `rulesText`: the limits of a key, and then the JSON by which messages are sorted. When that JSON changes,
+ * all waiting messages are sorted anew.
+ */
+export function keyRulesText({ key, maxInFlight = 0, everyMs = 0, unique, parkedBytes }: KeyRules): string {
+  return [maxInFlight, Math.round(everyMs * 1_000), parkedBytes, JSON.stringify({ key, unique })].join(' ');
+}
+
+/** Reads what `keyRulesText` has written. */
+export function parseKeyRules(text: string): KeyRules {
+  const [maxInFlight = 0, everyUs = 0, parkedBytes = 0] = text.split(' ', 3).map(Number);
+  return {
+    ...(JSON.parse(text.slice(text.indexOf('{'))) as Pick<KeyRules, 'key' | 'unique'>),
+    ...(maxInFlight > 0 ? { maxInFlight } : {}),
+    ...(everyUs > 0 ? { everyMs: everyUs / 1_000 } : {}),
+    parkedBytes,
+  };
+}

@@ -1,0 +1,17 @@
+-- Finds messages in the lines of a queue by their ids.
+--
+-- ARGV: the prefix of the keys, the queue, `Find` or `Remove`, and the ids.
+-- Returns the id of each message that is there. After `Remove` its text follows each id.
+
+--include open-lines.lua
+
+local prefix, queue, found = ARGV[1], ARGV[2], {}
+local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+for at = 4, lines.count() > 0 and #ARGV or 0 do
+  if redis.call('HEXISTS', lines.base .. 'texts', ARGV[at]) == 1 then
+    found[#found + 1] = ARGV[at]
+    if ARGV[3] == 'Remove' then found[#found + 1] = lines.remove(ARGV[at]) end
+  end
+end
+lines.close()
+return found

@@ -1,0 +1,20 @@
+-- Tells the lines of a queue that a survivor has ended for good. A worker calls it before it stores the result: whoever
+-- has seen that result and calls the task again must not be merged into the run that is over.
+--
+-- ARGV: the prefix of the keys, the header `UNIQUE_HEADER` of the message, its id, and one of these:
+--   Ended          it has an outcome, which is worth making only if merged messages wait for it
+--   Outcome, text  that outcome (`core/celery/merged-call.ts`)
+--   Gone           it has none: it was revoked, has expired, or was replaced. A merged message runs in its place
+-- Returns `Wanted` if the worker has to call again with `Outcome`, and otherwise `Done`. A repeated call changes nothing.
+
+--include open-lines.lua
+
+local prefix, header, id, how, outcome = unpack(ARGV)
+local name, queue = string.match(header, '^(%x+) (.+)')
+if not name then return 'Done' end
+local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+if how == 'Gone' then outcome = false end
+if lines.endSurvivor(name, id, outcome) then return 'Wanted' end
+lines.close()
+if lines.count() > 0 then ring(prefix .. 'BELL_KEY' .. queue) end
+return 'Done'

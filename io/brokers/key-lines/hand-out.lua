@@ -1,0 +1,115 @@
+-- The part of `open-lines.lua` that gives workers their next messages, and says how many there are to give.
+
+-- Merged messages go first, since they take no time. A flood of them does so only every other second.
+local MERGED_FIRST_MS = 1000
+-- How soon a worker looks again while messages wait: a task of another worker may end, which wakes nobody.
+local WAITING_MS, EMPTY_MS = 250, 1000
+-- One call passes so many seats at most that have nothing for the worker.
+local MOST_PASSED = 100
+-- The demand of so many keys is counted. The others are taken to be like them.
+local COUNTED_KEYS = 100
+
+-- Seats whose first message this worker may not run. They are taken again by `lines.finish`.
+local passed, passedCount, refusesMerged = {}, 0, false
+
+local function takeMerged(mayRun)
+  local entry, text, removeMerged
+  if not refusesMerged then entry, text, removeMerged = nextMerged() end
+  refusesMerged = not (entry and mayRun(text))
+  if refusesMerged then
+    state.mergedSince = 0
+    return
+  end
+  if now - state.mergedSince > 2 * MERGED_FIRST_MS then state.mergedSince = now end
+  removeMerged()
+  return text
+end
+
+local function takeTurn(book, tag, mayRun)
+  while passedCount < MOST_PASSED do
+    local set, key, seatScore = nextSeat()
+    if not set then return end
+    call('ZREM', set, key)
+    local firstTwo = call('ZRANGE', lineOf(key), '0', '1', 'WITHSCORES')
+    local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
+    if entry and mayRun(entry.text) then
+      if seatScore % RANK > state.roundEnd then state.roundEnd = state.number end
+      entry.score = tonumber(firstTwo[2])
+      leaveLine(key, entry.mark)
+      forget(entry)
+      noteStart(entry, lines.worker, tag)
+      if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
+      local isSurvivor = entry.call and noteTaken(entry, book, tag)
+      return isSurvivor and withHeader(entry.text, 'UNIQUE_HEADER', entry.call .. ' ' .. queue) or entry.text
+    end
+    if entry then passed[#passed + 1] = {set, key, seatScore} end
+    passedCount = passedCount + 1
+  end
+end
+
+-- The text of the next message, which the caller enters into its book under this tag, and whether it was merged. Without
+-- `mayStart` only merged ones come, for which no limit counts. `mayRun` judges each text first.
+function lines.take(book, tag, mayStart, mayRun)
+  if not lines.isOpen or lines.isPaused then return end
+  local mergedMs = now - state.mergedSince
+  local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
+  local text = mayStart and keysGoFirst and takeTurn(book, tag, mayRun)
+  if text then return text, false end
+  text = takeMerged(mayRun)
+  if text then return text, true end
+  return mayStart and takeTurn(book, tag, mayRun) or nil, false
+end
+
+function lines.finish()
+  for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
+  passed = {}
+end
+
+-- The rank of what would be handed out next. Nil if nothing would.
+function lines.nextRank()
+  if not lines.isOpen then return end
+  if call('EXISTS', ended) == 1 then return 0 end
+  local _, _, score = nextSeat()
+  return score and rankOf(score)
+end
+
+function lines.nextText()
+  local _, key = nextSeat()
+  local mark = key and firstIn(lineOf(key))
+  local entry = mark and entryOf(mark)
+  return entry and entry.text
+end
+
+function lines.hasMerged() return lines.isOpen and not lines.isPaused and nextMerged() ~= nil end
+function lines.hasTurns() return lines.isOpen and call('EXISTS', newcomers, turns) > 0 end
+
+-- The milliseconds until a rate or a debounce lets a task begin. Infinite if none waits for that.
+function lines.nextInMs()
+  local _, rateAt = firstIn(later)
+  local _, timerAt = firstIn(timers)
+  return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
+end
+
+-- When a worker with a free slot should ask again.
+function lines.againMs()
+  if lines.hasWorkLeft then return 0 end
+  return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, lines.nextInMs()))
+end
+
+local function startsOfKey(key, withinMs)
+  local byRate = every > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / every) + 1 or math.huge
+  return math.max(0, math.min(call('ZCARD', lineOf(key)), freePlacesOf(key), byRate))
+end
+
+-- How many tasks may begin within this time, as far as their keys are concerned. All merged ones count as one.
+function lines.startsWithin(withinMs)
+  local starts = nextMerged() and 1 or 0
+  if most == 0 and every == 0 then return starts + state.lined end
+  local ofKeys = startsOfKey(NO_KEY, withinMs)
+  for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
+    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, COUNTED_KEYS), 0
+    for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
+    if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
+  end
+  return starts + math.min(ofKeys, state.lined)
+end

@@ -1,0 +1,26 @@
+/** The lines of a queue with `perKey` or `unique`, after they were tended. */
+export interface LinesReading {
+  /** The messages that have left the lists of the queue, and that no worker has: merged ones too. */
+  readonly parked: number;
+  /** The messages that are still in the lists. */
+  readonly unsorted: number;
+  /** How many parked tasks their keys let begin soon. With more than a hundred keys it is an estimate. */
+  readonly startable: number;
+  /** How many messages were merged since the queue got its rules. */
+  readonly merged: number;
+  /** Whether more messages can be sorted or returned at once. */
+  readonly hasWorkLeft: boolean;
+  /** Whether more messages may come from RabbitMQ. */
+  readonly hasRoom: boolean;
+  /** When a rate or a debounce ends next. Absent if nothing waits for one. */
+  readonly nextInMs?: number;
+}
+
+/** A task with the header `uniqueHeader` has ended for good. */
+export interface SurvivorEnd {
+  /** The value of that header. */
+  readonly header: string;
+  readonly id: string;
+  /** Makes the text of a `MergedOutcome`, if somebody waits for it. Undefined if the task has none. */
+  readonly outcome: (() => string) | undefined;
+}

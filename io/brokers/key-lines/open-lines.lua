@@ -1,0 +1,100 @@
+-- The lines of a queue with `perKey` or `unique`: its messages leave its lists, and wait here by key. The scripts that
+-- take messages include this file, and so do those of the operator. `core/traffic/key-rules.ts` has the rules.
+--
+-- The keys, after `BrokerKeys.lines`:
+--   state        a hash of numbers and settings: see `openLines`
+--   texts        a hash: a message's mark → the JSON `[key, list ending, attempt, call]`, a line break, and its text.
+--                The mark is the message's id, unless another message here has that too
+--   order        a sorted set: all marks by their score, which is `rank * RANK + number of arrival`
+--   line$<key>   a sorted set: the marks that wait for nothing but their key's turn
+--   newcomers, turns, full, later, started, running, taken, workers, places$<worker>   see `turns.lua`
+--   calls, timers, merged$<number>, ended, outcomes                                    see `unique.lua`
+-- A key is `=` and its text, the empty text for messages without one, or `?` for those that cannot be read.
+-- The set `BrokerKeys.linedQueues` has the queues for which any of this exists.
+
+--include ../redis/ring.lua
+
+-- Whether a text of `rulesText` has rules by key.
+local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 end
+
+-- Without rules by key, the lines only return their messages. Call `close` last. A queue without lines pays for none of
+-- the functions in here.
+local function openLines(prefix, queue, rule, time)
+  local base, call, format = prefix .. 'LINES_KEY' .. queue .. '$', redis.call, string.format
+  local texts, order = base .. 'texts', base .. 'order'
+  local nowUs = time[1] * 1000000 + time[2]
+  local now = math.floor(nowUs / 1000)
+  local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
+  local function digits(number) return format('%d', number) end
+
+  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  local lines = {base = base, isPaused = paused == '1'}
+
+  -- sorting      the digest of the rules by which the messages here were sorted; empty while they return to the lists
+  -- limits       the limits by which keys were found to be `full` or due `later`
+  -- number       the latest number of a message or a turn
+  -- roundEnd     see `turns.lua`
+  -- bytes        of all texts
+  -- lined        how many marks are in the lines of keys
+  -- merged       how many messages were ever merged
+  -- mergedSince  see `unique.lua`
+  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince'}
+  local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
+  for at, name in ipairs(fields) do
+    stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
+    state[name] = stored[at]
+  end
+  local function nextNumber()
+    state.number = state.number + 1
+    return state.number
+  end
+
+  -- Nil if there is no such message.
+  local function entryOf(mark)
+    local entry = call('HGET', texts, mark)
+    if not entry then return end
+    local at = string.find(entry, '\n', 1, true)
+    local head = cjson.decode(string.sub(entry, 1, at - 1))
+    return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
+  end
+
+  -- Gives the entry its mark. It needs a `score`.
+  local function keep(entry, id)
+    local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
+    entry.mark = id
+    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. '\n' .. digits(nextNumber()) end
+    call('ZADD', order, digits(entry.score), entry.mark)
+    state.bytes = state.bytes + #entry.text
+  end
+
+  local function forget(entry)
+    call('HDEL', texts, entry.mark)
+    call('ZREM', order, entry.mark)
+    state.bytes = state.bytes - #entry.text
+  end
+
+--include read-message.lua
+--include turns.lua
+--include unique.lua
+--include sort.lua
+--include hand-out.lua
+
+  function lines.count() return call('HLEN', texts) end
+  function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
+  lines.state, lines.entryOf = state, entryOf
+
+  function lines.close()
+    local changes = {}
+    for at, name in ipairs(fields) do
+      if state[name] ~= stored[at] then
+        changes[#changes + 1] = name
+        changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
+        stored[at] = state[name]
+      end
+    end
+    if #changes > 0 and not lines.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
+  end
+
+  return lines
+end

@@ -1,0 +1,136 @@
+-- The part of `open-lines.lua` that reads a message: its key, and what it has in common with equal calls.
+
+-- Redis serves nobody else while it decodes. The arguments of a longer message count as unreadable.
+local MOST_BODY_BYTES = 1024 * 1024
+local MOST_KEY_BYTES = 200
+local LONG_NUMBER = string.rep('%d', 16)
+
+local sixBits
+local threeBytes = setmetatable({}, {__index = function(known, four)
+  local a, b, c, d = string.byte(four, 1, 4)
+  local bits = sixBits[a] * 262144 + sixBits[b] * 4096 + sixBits[c] * 64 + sixBits[d]
+  local bytes = string.char(math.floor(bits / 65536), math.floor(bits / 256) % 256, bits % 256)
+  known[four] = d == 61 and string.sub(bytes, 1, c == 61 and 1 or 2) or bytes
+  return known[four]
+end})
+
+local function fromBase64(text)
+  if not sixBits then
+    sixBits = {[43] = 62, [47] = 63, [61] = 0}
+    for at = 0, 25 do sixBits[65 + at], sixBits[97 + at] = at, 26 + at end
+    for at = 0, 9 do sixBits[48 + at] = 52 + at end
+  end
+  return (string.gsub(text, '....', threeBytes))
+end
+
+-- cjson rounds long integers, and reads `[]` like `{}`. Both become texts that begin with the byte 1.
+local function decodeExactly(text)
+  if not (string.find(text, LONG_NUMBER) or string.find(text, '[]', 3, true)) then return cjson.decode(text) end
+  local function long(number) return #number > 15 and string.find(number, '^%-?%d+$') and '"\\u0001' .. number .. '"' end
+  local unquoted = string.gsub(text, '\\[\\"]', {['\\\\'] = '\\u005c', ['\\"'] = '\\u0022'})
+  return cjson.decode((string.gsub(unquoted, '([^"]*)("?[^"]*"?)', function(between, quoted)
+    return string.gsub(string.gsub(between, '[-+.%deE]+', long), '%[%]', '"\\u0001[]"') .. quoted
+  end)))
+end
+
+-- One text for equal values, whichever client wrote them, and in whatever order of keys.
+local function canonical(value)
+  local kind = type(value)
+  if kind == 'number' then return format(value % 1 == 0 and math.abs(value) < 1e17 and '%.0f' or '%.17g', value) end
+  if kind == 'string' and string.byte(value) == 1 then return string.sub(value, 2) end
+  if kind ~= 'table' then return cjson.encode(value) end
+  local parts = {}
+  for name, each in pairs(value) do
+    if type(name) == 'number' then parts[name] = canonical(each) else parts[#parts + 1] = cjson.encode(name) .. ':' .. canonical(each) end
+  end
+  if value[1] ~= nil then return '[' .. table.concat(parts, ',') .. ']' end
+  table.sort(parts)
+  return '{' .. table.concat(parts, ',') .. '}'
+end
+
+local function tableIn(value) return type(value) == 'table' and value or {} end
+
+-- Raises an error if the arguments cannot be read.
+local function argumentsOf(message)
+  if message.arguments then return message.arguments end
+  local envelope = message.envelope
+  assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
+  assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
+  local body = decodeExactly(tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body)
+  message.arguments = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
+  return message.arguments
+end
+
+-- Nil if the message has nothing there. Raises an error if that cannot be known.
+local function valueAt(message, path)
+  local value = message.task
+  if path[1] == 'headers' then value = tableIn(decodeExactly(message.text).headers) end
+  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message)[path[1]] end
+  for at = 2, #path do
+    local step, within = path[at], tableIn(value)
+    value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
+    -- A large value is somewhere else.
+    assert(not tableIn(value)['MARK_KEY'])
+  end
+  if value ~= cjson.null then return value end
+end
+
+local function keyOf(message, path)
+  if not path then return NO_KEY end
+  local isRead, value = pcall(valueAt, message, path)
+  if not isRead or not message.envelope.body then return UNREADABLE end
+  if value == nil then return NO_KEY end
+  local text = type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value)
+  if #text <= MOST_KEY_BYTES then return '=' .. text end
+  -- The cut must not split a character.
+  return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
+end
+
+-- The name that equal calls share. Nil if the message is equal to no other.
+local function callOf(message, key, path)
+  if key == UNREADABLE then return end
+  local isRead, value = pcall(path and valueAt or argumentsOf, message, path)
+  if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
+end
+
+-- In milliseconds. Nil for none, and for a time without a zone, which only the application can read.
+local function etaOf(headers)
+  if type(headers.eta) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d+)-(%d+)-(%d+)T(%d+):(%d+):(%d+%.?%d*)(.+)')
+  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
+  if not sign then return end
+  -- Years that begin in March have their leap day last.
+  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
+  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
+  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
+  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
+end
+
+-- A Workflow sends each attempt with a new id, whose last digits count it (`core/base/task-id.ts`).
+local function isLaterAttempt(headers)
+  local id = headers['KEY_HEADER'] and (tableIn(headers['STEP_ID_HEADER'])[1] or headers.id)
+  return type(id) == 'string' and (tonumber(string.sub(id, -5), 16) or 0) % 262144 >= 4
+end
+
+-- Any text is a message here. A worker decides what becomes of one that is none.
+local function readMessage(text)
+  local isJson, envelope = pcall(cjson.decode, text)
+  envelope = tableIn(isJson and envelope)
+  local headers = tableIn(envelope.headers)
+  local task = tableIn(headers['GIVEN_VALUES_HEADER'])[2] or headers.task
+  local id, retries = type(headers.id) == 'string' and headers.id or nil, tonumber(headers.retries) or 0
+  return {
+    text = text, envelope = envelope, headers = headers, id = id, retries = retries,
+    task = type(task) == 'string' and task or nil,
+    attempt = id and id .. '.' .. retries or '',
+    isRetry = retries > 0 or isLaterAttempt(headers),
+  }
+end
+
+-- Replaces the header if it holds a text without quotes, and otherwise adds it.
+local function withHeader(text, name, value)
+  local from, to = string.find(text, '"' .. name .. '":%s*"[^"\\]*"')
+  if from then return string.sub(text, 1, from + #name + 2) .. cjson.encode(value) .. string.sub(text, to + 1) end
+  local _, at = string.find(text, '"headers"%s*:%s*{')
+  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. cjson.encode(value) .. ',' .. string.sub(text, at + 1) or text
+end

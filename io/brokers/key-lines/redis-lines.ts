@@ -1,0 +1,65 @@
+import type { Redis } from 'ioredis';
+import { listEndings } from '#core/celery/queue-key.ts';
+import { redisScript } from '../../redis/redis-script.ts';
+import { endUniqueLua, linesByIdLua, tendLinesLua } from '../lua-scripts.ts';
+import { answered } from '../redis/answered.ts';
+import type { QueueLists } from '../redis/queue-lists.ts';
+import type { LinesReading, SurvivorEnd } from './key-lines.ts';
+
+/** How many ids one call has, so that it does not block the server for long. */
+const IDS_A_CALL = 200;
+
+const [tend, byId, endUnique] = [redisScript(tendLinesLua), redisScript(linesByIdLua), redisScript(endUniqueLua)];
+
+export interface RedisLinesOptions {
+  readonly client: Redis;
+  readonly prefix: string;
+  readonly lists: Pick<QueueLists, 'learn' | 'separators'>;
+}
+
+/** The messages that wait by key (`open-lines.lua`). Methods throw `BrokerUnavailable` and nothing else. */
+export class RedisLines {
+  readonly #options: RedisLinesOptions;
+
+  constructor(options: RedisLinesOptions) {
+    this.#options = options;
+  }
+
+  /** Sorts some messages of a queue, or returns some if its rules are gone. `withinMs` is for `startable`. */
+  async tend(queue: string, withinMs: number): Promise<LinesReading> {
+    const { client, prefix, lists } = this.#options;
+    await lists.learn([queue]);
+    const request = JSON.stringify({ prefix, queue, withinMs, endings: listEndings(lists.separators([queue])) });
+    return JSON.parse(String(await answered(tend.run(client, [], [request])))) as LinesReading;
+  }
+
+  /** Those of the ids that have a message here. */
+  find(queue: string, ids: Iterable<string>): Promise<readonly string[]> {
+    return this.#byId(queue, 'Find', [...ids]);
+  }
+
+  /** Removes the messages with these ids, and returns their texts by id. */
+  async withdraw(queue: string, ids: Iterable<string>): Promise<ReadonlyMap<string, string>> {
+    const found = await this.#byId(queue, 'Remove', [...ids]);
+    return new Map(found.flatMap((id, at) => (at % 2 === 0 ? [[id, found[at + 1] ?? '']] : [])));
+  }
+
+  /** May be repeated after an error. */
+  async endSurvivor({ header, id, outcome }: SurvivorEnd): Promise<void> {
+    const { client, prefix } = this.#options;
+    const say = (...how: readonly string[]): Promise<unknown> =>
+      answered(endUnique.run(client, [], [prefix, header, id, ...how]));
+    if (outcome === undefined) await say('Gone');
+    else if ((await say('Ended')) === 'Wanted') await say('Outcome', outcome());
+  }
+
+  async #byId(queue: string, todo: 'Find' | 'Remove', ids: readonly string[]): Promise<readonly string[]> {
+    const { client, prefix } = this.#options;
+    const found: string[] = [];
+    for (let at = 0; at < ids.length; at += IDS_A_CALL) {
+      const args = [prefix, queue, todo, ...ids.slice(at, at + IDS_A_CALL)];
+      found.push(...((await answered(byId.run(client, [], args))) as readonly string[]));
+    }
+    return found;
+  }
+}

@@ -1,0 +1,152 @@
+-- The part of `open-lines.lua` that moves messages from the lists of a queue into its lines, and back.
+
+-- One call moves so many messages at most, and stops after about so many bytes.
+local PORTION, PORTION_BYTES = 200, 1024 * 1024
+
+local sorting, schedule
+local function openSchedule()
+--include ../redis/schedule-functions.lua
+  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named}
+end
+
+-- Puts a message with a future eta into the schedule, so that it needs no worker and no turn of its key for that.
+local function isScheduled(message, list)
+  local eta = message.id and etaOf(message.headers)
+  if not eta or eta <= now then return false end
+  schedule = schedule or openSchedule()
+  if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
+  -- Only RabbitMQ delivers copies.
+  local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
+  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - now, message.text)
+  return true
+end
+
+-- `from.ending` is that of the message's list, and `from.rank` its urgency: 0 to 255, the most urgent first. With
+-- `from.isRabbit`, an early message goes to RabbitMQ when it is due. Returns whether a worker has had the message before.
+function lines.admit(text, from)
+  sorting = sorting or cjson.decode(sortingText)
+  local message = readMessage(text)
+  local key = keyOf(message, sorting.key)
+  local unique = message.id and sorting.unique[message.task or false]
+  local name = unique and callOf(message, key, unique.key) or nil
+  local group = groupOf(name)
+  local isSurvivor = isSurvivorBack(group, message)
+  if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
+    return false
+  end
+  local before = message.id and scoreIfBack(message.attempt)
+  local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
+  entry.score = before or from.rank * RANK + nextNumber()
+  keep(entry, message.id or '?')
+  if message.headers['MERGED_HEADER'] then
+    local set = {merged = digits(nextNumber())}
+    call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
+    addEnded(set, '')
+  elseif name and not isSurvivor then
+    admitCall(group, entry, unique, message.isRetry)
+  else
+    lineUp(key, entry.mark, entry.score, before)
+    if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
+  end
+  return before ~= nil
+end
+
+-- A message leaves its list only after it is here. Returns how many it left, and whether more may have come back.
+local function sortList(list, from, length)
+  local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
+  while left > 0 and bytes > 0 do
+    local part, longest = call('LRANGE', list, -math.min(page, left), -1), 1
+    for at = #part, 1, -1 do
+      isBack = lines.admit(part[at], from)
+      bytes, longest = bytes - #part[at], math.max(longest, #part[at])
+    end
+    call('LTRIM', list, 0, -#part - 1)
+    left, length, page = #part > 0 and left - #part or 0, length - #part, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
+  end
+  return length, length > 0 and isBack
+end
+
+local function remove(entry)
+  leaveLine(entry.key, entry.mark)
+  leaveGroup(entry)
+  forget(entry)
+  unseatIfEmpty(entry.key)
+end
+
+-- Removes a message, and returns its text. A merged one runs in the place of a survivor.
+function lines.remove(mark)
+  local entry = entryOf(mark)
+  if entry then remove(entry) end
+  return entry and entry.text
+end
+
+-- Returns some messages to the front of their lists, the newest first.
+local function returnSome()
+  local bytes = PORTION_BYTES
+  for _ = 1, PORTION do
+    local entry, text, removeMerged = nextMerged()
+    local mark = not entry and call('ZRANGE', order, '-1', '-1')[1]
+    entry = entry or mark and entryOf(mark)
+    if not entry or bytes <= 0 then break end
+    call('RPUSH', prefix .. queue .. entry.ending, text or entry.text)
+    if removeMerged then removeMerged() else remove(entry) end
+    bytes = bytes - #entry.text
+  end
+  ring(prefix .. 'BELL_KEY' .. queue)
+end
+
+local function removeAll()
+  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
+  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
+  call('SREM', prefix .. 'LINED_QUEUES_KEY', queue)
+  lines.isRemoved = true
+end
+
+-- Messages that were sorted by other rules go back first. Returns whether the lines take and hand out messages.
+function lines.follow()
+  local wanted = sortingText and redis.sha1hex(sortingText)
+  if state.sorting ~= wanted then
+    -- A server that is full lets a script go on once it has written.
+    call('HDEL', texts, '')
+    state.sorting = ''
+    if call('EXISTS', texts) == 1 then returnSome() end
+    if call('EXISTS', texts) == 1 then return false end
+    if not wanted then return removeAll() end
+    call('SADD', prefix .. 'LINED_QUEUES_KEY', queue)
+    state.sorting = wanted
+  end
+  return true
+end
+
+-- Sorts a portion of each list, frees places, and ends waits. `endings` are those of the queue's lists. `worker` is given
+-- by one that wants messages. Afterwards `lines.unsorted` is the number of messages in the lists, and `lines.hasWorkLeft`
+-- says whether to call again at once. Nothing is handed out unless `lines.isOpen`.
+function lines.tend(endings, worker)
+  lines.worker, lines.unsorted, lines.isOpen = worker, 0, lines.follow()
+  local keys = {}
+  for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
+  local unseen = call('EXISTS', unpack(keys))
+  -- A server that is full lets a script go on once it has written.
+  if unseen > 0 or call('EXISTS', texts, workers) > 0 then call('HDEL', texts, '') end
+  local isSorting = lines.isOpen
+  for at, ending in ipairs(endings) do
+    local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
+    if length ~= 0 then unseen = unseen - 1 end
+    if type(length) == 'number' and length > 0 then
+      local mayBeBack = false
+      if isSorting then length, mayBeBack = sortList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
+      -- The place of a returned message keeps its key's next one from overtaking it.
+      if mayBeBack then lines.isOpen = false end
+      lines.unsorted = lines.unsorted + length
+    end
+  end
+  lines.hasWorkLeft = not lines.isRemoved and (lines.unsorted > 0 or not lines.isOpen)
+  if not lines.isOpen then return end
+  freePlaces(noteLeftWorker)
+  seatDue(PORTION)
+  endTimers(PORTION, function(id)
+    schedule = schedule or openSchedule()
+    return schedule.named(cjson.encode(id))[1] and SCHEDULED_MS or lines.unsorted > 0 and AWAY_MS
+  end)
+end

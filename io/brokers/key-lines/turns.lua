@@ -1,0 +1,161 @@
+-- The part of `open-lines.lua` that lets keys take turns, and keeps their limits.
+--
+-- A key with messages in its line has a seat in one of four sorted sets. A seat may outlast its reason, so whoever takes
+-- one looks again.
+--   newcomers   its line was empty before; by the rank of its first message and the number of its turn
+--   turns       the same, if it has been served or had to wait
+--   full        it has `maxInFlight` tasks at workers
+--   later       by the millisecond at which its rate lets the next task begin
+-- In a round each key is served once, newcomers first. The round has the seats up to the number `state.roundEnd`. So a
+-- quiet key need not wait for a loud one that was just served, and no stream of new keys starves an old one.
+--
+--   started          a sorted set: the microsecond of each key's latest start, while that holds back the next
+--   running          a hash: the number of places by key
+--   places$<worker>  a hash: a tag → the JSON `[key, attempt, call]`. A worker is `<book>\n<head of its tags>`
+--   workers          a sorted set of those with places, by the time when these were checked
+--   taken            a hash: `<id>.<retries>` → the lines score, worker and tag. A message that comes back keeps its score
+-- A place counts while the book has its tag, so no crash leaves one occupied.
+
+-- A worker's own places are checked whenever it asks, those of others so often, and of so many workers in one call.
+local CHECK_MS, CHECKED_WORKERS = 200, 20
+
+local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
+local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
+local function lineOf(key) return base .. 'line$' .. key end
+local function rankOf(score) return math.floor(score / RANK) end
+
+local function firstIn(set)
+  local first = call('ZRANGE', set, '0', '0', 'WITHSCORES')
+  return first[1], tonumber(first[2])
+end
+
+local function freePlacesOf(key)
+  if most == 0 or key == NO_KEY then return math.huge end
+  return most - tonumber(call('HGET', running, key) or 0)
+end
+
+-- As `nextStart` in `queue-rules.lua`: a fast rate allows a short burst, because workers look only now and then.
+local burstUs = every > 0 and (math.max(1, math.floor(CATCH_UP_MS * 1000 / every)) - 1) * every or 0
+local function nextStartOf(key)
+  if every == 0 or key == NO_KEY then return 0 end
+  return math.max((tonumber(call('ZSCORE', started, key)) or 0) + every, nowUs - burstUs)
+end
+
+-- Seats a key that may not begin a task now, and says whether it did.
+local function isHeldBack(key)
+  if freePlacesOf(key) <= 0 then return call('ZADD', full, '0', key) end
+  local startUs = nextStartOf(key)
+  return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
+end
+
+-- `score` is that of the key's first message.
+local function seat(set, key, score)
+  if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
+end
+
+local function seatAgain(key)
+  local _, score = firstIn(lineOf(key))
+  if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
+end
+
+-- A message that a worker has had already goes before all others of its rank.
+local function lineUp(key, mark, score, isBack)
+  local _, firstScore = firstIn(lineOf(key))
+  state.lined = state.lined + call('ZADD', lineOf(key), digits(score), mark)
+  if isBack then
+    call('ZREM', turns, key)
+    call('ZADD', newcomers, 'LT', digits(rankOf(math.min(score, firstScore or score)) * RANK), key)
+  elseif not firstScore or rankOf(score) < rankOf(firstScore) then
+    seat(call('ZSCORE', turns, key) and turns or newcomers, key, score)
+  end
+end
+
+-- The key keeps its seat, because its next message may follow at once.
+local function leaveLine(key, mark) state.lined = state.lined - call('ZREM', lineOf(key), mark) end
+
+local function unseatIfEmpty(key)
+  if call('EXISTS', lineOf(key)) == 1 then return end
+  for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
+end
+
+-- The seat that is served next: its set, key and score.
+local function nextSeat()
+  local newKey, newScore = firstIn(newcomers)
+  local oldKey, oldScore = firstIn(turns)
+  if not newKey then return oldKey and turns, oldKey, oldScore end
+  if oldKey then
+    local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
+    local onlyOldIsDue = newScore % RANK > state.roundEnd and oldScore % RANK <= state.roundEnd
+    if oldRank < newRank or (oldRank == newRank and onlyOldIsDue) then return turns, oldKey, oldScore end
+  end
+  return newcomers, newKey, newScore
+end
+
+local function noteStart(entry, worker, tag)
+  local key = entry.key
+  call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
+  call('HINCRBY', running, key, '1')
+  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, digits(entry.score) .. '\n' .. worker .. '\n' .. tag) end
+  if every > 0 and key ~= NO_KEY then call('ZADD', started, digits(nextStartOf(key)), key) end
+  if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
+  lines.notedWorker = worker
+end
+
+-- A Celery worker that acknowledges a message before its task begins keeps the tag in a set that expires with its lease.
+local function isHeld(book, tag)
+  return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'EARLY_TAGS_KEY' .. book, tag) == 1
+end
+
+-- The workers whose places are to be checked in this call, because a message has come back from them.
+local returners = {}
+
+local function scoreIfBack(attempt)
+  local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
+  if not score or isHeld(book, tag) then return end
+  returners[worker] = true
+  return tonumber(score)
+end
+
+-- Frees the places of a worker whose messages have left its book. Calls `left` for those of unique tasks.
+local function checkPlaces(worker, left)
+  local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
+  local all, count = call('HGETALL', places), 0
+  for at = 1, #all, 2 do
+    local tag = all[at]
+    if isHeld(book, tag) then
+      count = count + 1
+    else
+      local key, attempt, name = unpack(cjson.decode(all[at + 1]))
+      call('HDEL', places, tag)
+      call('HDEL', taken, attempt)
+      if call('HINCRBY', running, key, '-1') <= 0 then call('HDEL', running, key) end
+      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
+      if name then left(name, book, tag) end
+    end
+  end
+  if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
+end
+
+local function freePlaces(left)
+  if lines.worker then returners[lines.worker] = true end
+  for worker in pairs(returners) do checkPlaces(worker, left) end
+  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
+    checkPlaces(worker, left)
+  end
+end
+
+-- Seats the keys whose time has come, or whose limits have changed.
+local function seatDue(mostKeys)
+  local limits = most .. ' ' .. digits(every)
+  if state.limits ~= limits then
+    call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
+    call('DEL', full)
+    if every == 0 then call('DEL', started) end
+    state.limits = limits
+  end
+  for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
+    call('ZREM', later, key)
+    seatAgain(key)
+  end
+  if every > 0 then call('ZREMRANGEBYSCORE', started, '-inf', digits(nowUs - every - burstUs)) end
+end

@@ -1,0 +1,200 @@
+-- The part of `open-lines.lua` that merges equal calls. One message survives and runs. The merged ones stay here until its
+-- worker reports the outcome (`end-unique.lua`), and then go to workers with that outcome in a header.
+--
+--   calls            a hash: the name that equal calls share → a JSON object
+--     key, keepsLast
+--     waiting        the survivor that has not begun: its `mark`, its `score` in the line, `since` and `dueAt`, `isLined`,
+--                    and `merged`, the number of its set
+--     running        the survivor that has begun: its `id`, `retries` and `merged`, and where it is. That is `book` and
+--                    `tag` at a worker, `mark` in a line again, or nowhere in sight until `awayUntil`
+--   timers           a sorted set: these names, by the millisecond of `dueAt` or `awayUntil`
+--   merged$<number>  a sorted set: the marks of merged messages, by their numbers of arrival
+--   ended            a list: the numbers of the sets whose survivor has ended, the oldest first
+--   outcomes         a hash: the outcome for each of them. Empty if the messages have theirs already
+
+-- So long a survivor may be out of sight, between a worker and the queue. After that it counts as gone.
+local AWAY_MS = 5000
+-- One that waits in the schedule is looked for at least so often, since a cancel removes it without a word.
+local SCHEDULED_MS = 15000
+
+local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
+local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
+
+local function groupOf(name)
+  local text = name and call('HGET', calls, name)
+  return text and cjson.decode(text) or nil
+end
+
+-- Lets the waiting survivor join its line if its time has come, and stores the group.
+local function settleGroup(name, group)
+  local waiting, at = group.waiting, group.running and group.running.awayUntil
+  if waiting and not waiting.isLined and not group.running then
+    if waiting.dueAt > now then
+      at = waiting.dueAt
+    else
+      lineUp(group.key, waiting.mark, tonumber(waiting.score))
+      waiting.isLined = true
+    end
+  end
+  if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
+  if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
+end
+
+-- A survivor has gone without an outcome. Its merged messages get another one.
+local function replaceSurvivor(group, gone)
+  if group.waiting then
+    local set = setOf(group.waiting)
+    if call('EXISTS', setOf(gone)) == 1 then call('ZUNIONSTORE', set, 2, set, setOf(gone)) end
+    return call('DEL', setOf(gone))
+  end
+  local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
+  if not heir[1] then return end
+  state.merged = state.merged - 1
+  local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
+  group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
+end
+
+local function loseRunning(group)
+  local gone = group.running
+  group.running = nil
+  replaceSurvivor(group, gone)
+end
+
+local function merge(survivor, mark)
+  call('ZADD', setOf(survivor), digits(tonumber(call('ZSCORE', order, mark)) % RANK), mark)
+  state.merged = state.merged + 1
+end
+
+-- Whether a message is the running survivor once more: its retry, or what its worker has returned or left behind.
+local function isSurvivorBack(group, message)
+  local survivor = group and group.running
+  if not survivor or survivor.id ~= message.id or survivor.mark then return false end
+  return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
+end
+
+local function noteWhere(name, group, where)
+  local survivor = group.running
+  survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
+  settleGroup(name, group)
+end
+
+-- A call whose entry is kept already survives or is merged. A retry is older than any survivor, so it replaces none.
+local function admitCall(group, entry, unique, isRetry)
+  if group and isRetry then return merge(group.waiting or group.running, entry.mark) end
+  group = group or {key = entry.key}
+  group.keepsLast = unique.keepsLast
+  local waiting = group.waiting
+  if not waiting and group.running and not group.keepsLast then return merge(group.running, entry.mark) end
+  if not waiting then
+    waiting = {mark = entry.mark, score = digits(entry.score), since = now, merged = digits(nextNumber())}
+    group.waiting = waiting
+  else
+    if waiting.isLined then leaveLine(group.key, waiting.mark) end
+    merge(waiting, group.keepsLast and waiting.mark or entry.mark)
+    -- The call keeps the place of its first message, or a steady stream of updates would hold it back for ever.
+    waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
+    waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
+  end
+  waiting.dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
+  settleGroup(entry.call, group)
+end
+
+-- Returns whether the message that a worker takes is a survivor.
+local function noteTaken(entry, book, tag)
+  local group = groupOf(entry.call)
+  if not group then return false end
+  local id, retries = string.match(entry.attempt, '^(.*)%.([^.]*)$')
+  if group.waiting and group.waiting.mark == entry.mark then
+    group.running, group.waiting = {id = id, merged = group.waiting.merged}, nil
+  elseif not (group.running and group.running.mark == entry.mark) then
+    return false
+  end
+  group.running.retries = tonumber(retries) or 0
+  noteWhere(entry.call, group, {book = book, tag = tag})
+  return true
+end
+
+local function noteLeftWorker(name, book, tag)
+  local group = groupOf(name)
+  local survivor = group and group.running
+  if survivor and survivor.book == book and survivor.tag == tag then noteWhere(name, group, {awayUntil = now + AWAY_MS}) end
+end
+
+-- For a message that leaves without a worker.
+local function leaveGroup(entry)
+  local group = groupOf(entry.call)
+  if not group then return end
+  local waiting, survivor = group.waiting, group.running
+  if waiting and waiting.mark == entry.mark then
+    group.waiting = nil
+    replaceSurvivor(group, waiting)
+  elseif survivor and survivor.mark == entry.mark then
+    loseRunning(group)
+  else
+    if waiting then call('ZREM', setOf(waiting), entry.mark) end
+    if survivor then call('ZREM', setOf(survivor), entry.mark) end
+  end
+  settleGroup(entry.call, group)
+end
+
+-- `whereabouts` says for an id how much longer its message may be out of sight, or nil if it is gone.
+local function endTimers(mostTimers, whereabouts)
+  for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
+    local group = groupOf(name) or {}
+    if group.running and group.running.awayUntil then
+      local forMs = whereabouts(group.running.id)
+      if forMs then group.running.awayUntil = now + forMs else loseRunning(group) end
+    end
+    settleGroup(name, group)
+  end
+end
+
+local function addEnded(set, outcome)
+  call('HSET', outcomes, set.merged, outcome)
+  call('RPUSH', ended, set.merged)
+end
+
+-- The next merged message whose outcome is known, with that in its text, and a function that removes it.
+local function nextMerged()
+  while true do
+    local number = call('LINDEX', ended, '0')
+    if not number then return end
+    local set = setOf({merged = number})
+    local mark, arrival = firstIn(set)
+    -- A message that was withdrawn is still in the set, and another one may have its mark by now.
+    local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
+    if entry then
+      local outcome, text = call('HGET', outcomes, number) or '', entry.text
+      -- The call was made in time, however long its survivor took.
+      if outcome ~= '' then text = withHeader(string.gsub(text, '"expires":%s*"[^"]*"', '"expires":null'), 'MERGED_HEADER', outcome) end
+      return entry, text, function()
+        call('ZREM', set, mark)
+        forget(entry)
+      end
+    elseif mark then
+      call('ZREM', set, mark)
+    else
+      call('LPOP', ended)
+      call('HDEL', outcomes, number)
+    end
+  end
+end
+
+-- `outcome` is its text, nil while the worker has not made that, or false if the task has ended without one.
+-- Returns whether the worker has to say it again, with the text.
+function lines.endSurvivor(name, id, outcome)
+  local group = groupOf(name)
+  if not (group and group.running and group.running.id == id) then return false end
+  local isAwaited = call('EXISTS', setOf(group.running)) == 1
+  if isAwaited and outcome == nil then return true end
+  -- A server that is full lets a script go on once it has written.
+  call('HDEL', texts, '')
+  if isAwaited and outcome then
+    addEnded(group.running, outcome)
+    group.running = nil
+  else
+    loseRunning(group)
+  end
+  settleGroup(name, group)
+  return false
+end

@@ -1,0 +1,152 @@
+import { beforeEach, describe, expect, test } from 'vitest';
+import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { messageId } from '#io/brokers/message-text.ts';
+import { redisOfFile } from '../support/redis-of-file.ts';
+import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
+
+const redis = redisOfFile();
+beforeEach(() => redis.client().flushall());
+const lab = (rules: Rules) => openLab(() => redis.client(), rules);
+const tenants = (ids: string): readonly string[] => ids.split(' ').map((id) => ofTenant(id));
+const key = 'kwargs.tenant';
+
+describe('keys', () => {
+  test('take turns without a limit, and keep their order', async () => {
+    const { send, worker } = await lab({ perKey: { key } });
+    await send(tenants('a1 a2 a3 a4 b1 b2 c1'));
+    expect(idsOf(await (await worker()).claim(9))).toBe('a1 b1 c1 a2 b2 a3 a4');
+  });
+
+  test('a quiet key gets the next slot, although a loud one has waited longer', async () => {
+    const { send, worker, tend } = await lab({ perKey: { key } });
+    await send(Array.from({ length: 1_000 }, (_each, at) => ofTenant(`a${at}`)));
+    expect(await tend()).toMatchObject({ parked: 1_000, unsorted: 0, startable: 1_000 });
+    const one = await worker();
+    expect(idsOf(await one.claim(1))).toBe('a0');
+    await send(tenants('q1'));
+    expect(idsOf(await one.claim(2))).toBe('q1 a1');
+  });
+
+  test('a stream of new keys starves no old one', async () => {
+    const { send, worker } = await lab({ perKey: { key } });
+    const [one, served] = [await worker(), [] as string[]];
+    await send(tenants('a1 a2 a3'));
+    for (const pair of ['b1 c1', 'd1 e1', 'f1 g1', 'h1 i1', 'j1 k1', 'l1 m1', 'n1 o1', 'p1 q1', 'r1 s1', 't1 u1']) {
+      await send(tenants(pair));
+      served.push(idsOf(await one.claim(1)));
+    }
+    expect(served).toContain('a2');
+  });
+
+  test('the mutex passes to the message of a dead worker, before the next of its key', async () => {
+    const { send, worker, tend, broker } = await lab({ perKey: { key, maxInFlight: 1 } });
+    await send(tenants('a1 a2 b1'));
+    expect(await tend()).toMatchObject({ parked: 3, startable: 2 });
+    const [dying, other] = [await worker('dying'), await worker('other')];
+    expect(idsOf(await dying.claim(1))).toBe('a1');
+    expect(idsOf(await other.claim(9))).toBe('b1');
+    expect(await tend()).toMatchObject({ parked: 1, startable: 0 });
+    await broker.retire('dying', 'Stopped');
+    const again = await other.claim(9);
+    expect(idsOf(again)).toBe('a1');
+    await other.end(again);
+    expect(idsOf(await other.claim(9))).toBe('a2');
+  });
+
+  test('the limits of the queue and of a key hold together', async () => {
+    const { send, worker, setRules } = await lab({ maxInFlight: 2, perKey: { key, rateLimit: '1/h' } });
+    await send(tenants('a1 a2 b1 c1'));
+    const one = await worker();
+    const first = await one.claim(9);
+    expect(idsOf(first)).toBe('a1 b1');
+    await one.end(first);
+    expect(idsOf(await one.claim(9))).toBe('c1');
+    await setRules({ paused: true, perKey: { key } });
+    expect(idsOf(await one.claim(9))).toBe('');
+    await setRules({ perKey: { key } });
+    expect(idsOf(await one.claim(9))).toBe('a2');
+  });
+
+  test('messages without a key have no limit, and unreadable ones share one', async () => {
+    const { send, worker } = await lab({ perKey: { key, maxInFlight: 1 } });
+    const packed = { compression: 'application/x-gzip' };
+    await send([call('n1'), call('n2'), ofTenant('u1', packed), ofTenant('v1', packed), 'no message']);
+    expect(idsOf(await (await worker()).claim(9))).toBe('n1 u1 n2');
+  });
+
+  test('an early message goes to the schedule without a worker', async () => {
+    const { send, tend, client } = await lab({ perKey: { key } });
+    await send([
+      ofTenant('a1', { eta: '2400-03-01T02:30:00.5+02:30' }),
+      ofTenant('a2', { eta: '2020-01-01T00:00:00Z' }),
+    ]);
+    expect(await tend()).toMatchObject({ parked: 1 });
+    const [, dueAt] = await client.zrange('arp:eta:due:jobs', '0', '0', 'WITHSCORES');
+    expect(Math.abs(Number(dueAt) - Date.parse('2400-03-01T00:00:00.5Z'))).toBeLessThanOrEqual(1);
+  });
+
+  test('without the rule all return in their order, and no key of Redis is left', async () => {
+    const { send, tend, client, setRules, worker } = await lab({ perKey: { key }, unique: [{ task: 'work' }] });
+    await send(tenants('c1 a1 a2 b1 a3'));
+    await (await worker()).claim(1);
+    await setRules({});
+    await tend();
+    expect((await client.lrange('jobs', 0, -1)).map(messageId).toReversed()).toEqual(['a1', 'a2', 'b1', 'a3']);
+    expect(await client.keys('arp:line*')).toEqual([]);
+  });
+});
+
+describe('unique', () => {
+  test.each([
+    [['["é", 1.0]', '{"a": 1, "b": [2]}'], ['["\\u00e9",1]', '{"b":[2],"a":1}'], 'one'],
+    [['[9007199254740993]'], ['[9007199254740992]'], 'one two'],
+    [['[9007199254740993, "\\"[]"]'], ['[9007199254740993,"\\"[]"]'], 'one'],
+    [['[1, []]'], ['[1, {}]'], 'one two'],
+    [['[1]'], ['["1"]'], 'one two'],
+  ])('%s beside %s runs %s', async (one, two, runs) => {
+    const { send, worker } = await lab({ unique: [{ task: 'work' }] });
+    await send([call('one', one[0], one[1]), call('two', two[0], two[1])]);
+    expect(idsOf(await (await worker()).claim(9))).toBe(runs);
+  });
+
+  test('merged calls get the outcome of a survivor that has retried, past the limits', async () => {
+    const { send, worker, lines, tend } = await lab({ maxInFlight: 1, unique: [{ task: 'work' }] });
+    const one = await worker();
+    await send([call('one'), call('two')]);
+    const first = await one.claim(9);
+    await send([call('three'), call('one', '[]', '{}', { retries: 1 })]);
+    await one.end(first);
+    const [retry] = await one.claim(9);
+    expect([messageId(retry?.text ?? ''), headerOf(retry, 'retries')]).toEqual(['one', 1]);
+    await lines.endSurvivor({ header: headerOf(retry, uniqueHeader), id: 'one', outcome: () => '{"result":1.0}' });
+    const merged = await one.claim(9);
+    expect(idsOf(merged)).toBe('two three');
+    expect(headerOf(merged[1], mergedHeader)).toBe('{"result":1.0}');
+    expect(await tend()).toMatchObject({ parked: 0, merged: 2 });
+  });
+
+  test('Last runs the newest after the one that runs, and the one before it if that is revoked', async () => {
+    const { send, worker, lines } = await lab({ unique: [{ task: 'work', key: 'args[0]', keep: 'Last' }] });
+    const one = await worker();
+    await send([call('v1', '[7, 1]')]);
+    const [first] = await one.claim(9);
+    await send([call('v2', '[7, 2]'), call('v3', '[7, 3]'), call('v4', '[7, 4]')]);
+    expect(idsOf(await one.claim(9))).toBe('');
+    const header = headerOf(first, uniqueHeader);
+    await lines.endSurvivor({ header, id: 'v1', outcome: () => '{}' });
+    expect(idsOf(await one.claim(9))).toBe('v4');
+    await lines.endSurvivor({ header, id: 'v4', outcome: undefined });
+    expect(idsOf(await one.claim(9))).toBe('v3');
+  });
+
+  test('a call waits for quiet, but not beyond maxDelay, and a withdrawn survivor has an heir', async () => {
+    const { send, tend, lines, setRules, worker } = await lab({ unique: [{ task: 'work', debounce: '1h' }] });
+    await send([call('one'), call('two'), call('three')]);
+    expect(await tend()).toMatchObject({ parked: 3, startable: 0, merged: 2 });
+    expect([...(await lines.withdraw('jobs', ['one', 'other'])).keys()]).toEqual(['one']);
+    expect(await tend()).toMatchObject({ parked: 2, startable: 0 });
+    await setRules({ unique: [{ task: 'work', debounce: '1h', maxDelay: '20ms' }] });
+    const one = await worker();
+    await expect.poll(async () => idsOf(await one.claim(9)), { timeout: 20_000 }).toBe('two');
+  });
+});
