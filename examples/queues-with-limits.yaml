@@ -1,5 +1,6 @@
 # Two queues of one pool. The limits of the queue "mail" protect the service that its tasks call. The queue "orders" gets most
-# of the workers. Put the image with your tasks into the pool, then: kubectl apply -n NAMESPACE -f queues-with-limits.yaml
+# of the workers, and its shops take turns. Put the image with your tasks into the pool, then:
+# kubectl apply -n NAMESPACE -f queues-with-limits.yaml
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
@@ -20,6 +21,9 @@ metadata:
 spec:
   routes: ['orders.*']
   weight: 3 # three tasks begin for each one of mail, while both have work
+  perKey: { key: kwargs.shop, maxInFlight: 2 } # shops take turns, and each has two tasks at workers at most
+  unique: # of the calls for one order only the newest runs, after five seconds without another
+    - { task: orders.reindex, key: 'args[0]', keep: Last, debounce: 5s }
   largeValues: { above: 256Ki } # no effect until the connection names an object store: value-store-connection.yaml
 ---
 apiVersion: arpeggio.dev/v1alpha1
