@@ -2,7 +2,7 @@ import { startsWithin, type TrafficRules } from '../traffic/traffic-rules.ts';
 import type { QueueLoad } from './share-demand.ts';
 
 /** A new pod needs some seconds to start. */
-const SOON_MS = 10_000;
+export const SOON_MS = 10_000;
 
 /** The load without the tasks that the rules of their queue do not let begin soon. Those need no workers yet. */
 export function startingSoon(load: QueueLoad, rules: TrafficRules, nextInMs: number): QueueLoad {

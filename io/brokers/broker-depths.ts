@@ -1,4 +1,5 @@
 import type { WorkReport } from '#core/scaling/task-time.ts';
+import type { LinesReading } from './key-lines/key-lines.ts';
 import type { ScheduleReading } from './schedule.ts';
 
 /** The messages of one queue that one worker process has claimed and not finished. */
@@ -35,11 +36,27 @@ export interface WorkerLease {
   readonly early?: readonly string[];
   /** What the worker has done since it started. Workers of version 0.1.0 do not say it. */
   readonly done?: WorkReport;
+  /** Whether the worker keeps `perKey` and `unique`. Older ones take nothing from a queue with such rules. */
+  readonly knowsKeys?: true;
+}
+
+/** The lines of a queue with `perKey` or `unique`, as they were last tended. */
+export interface LinesDepth extends Pick<LinesReading, 'parked' | 'unsorted' | 'startable' | 'merged'> {
+  /** How many keys have messages, and all their places taken. */
+  readonly fullKeys: number;
+  /** Whether merged messages have their outcome, and wait for a worker to end them. `startable` counts them as one. */
+  readonly hasMerged: boolean;
+  /** The operator cannot park the messages that wait in RabbitMQ, so a worker has to. */
+  readonly needsWorker?: true;
 }
 
 export interface BrokerDepths {
-  /** Waiting messages by queue, over all priorities. */
+  /** Waiting messages by queue, over all priorities, the parked ones too. */
   readonly waiting: ReadonlyMap<string, number>;
+  /** The wanted queues that have lines. A queue gets them when it is first tended under rules by key. */
+  readonly lines?: ReadonlyMap<string, LinesDepth>;
+  /** All queues that have lines, also those that are not wanted. */
+  readonly linedQueues?: ReadonlySet<string>;
   /** How many messages the workers of WorkerPools have taken so far, by queue. Those of version 0.1.0 do not count. */
   readonly takenEver?: ReadonlyMap<string, number>;
   /** Queues from which workers outside of WorkerPools take, as far as it was seen. */

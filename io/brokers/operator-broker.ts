@@ -6,6 +6,7 @@ import type { ServerFailure } from '../server-failure.ts';
 import type { Broker } from './broker.ts';
 import type { BrokerDepths, DepthsWanted } from './broker-depths.ts';
 import type { CanvasBroker } from './canvas-broker.ts';
+import type { LinesReading } from './key-lines/key-lines.ts';
 import type { OutboxEntry } from './outbox-entry.ts';
 import type { OtherQueues, QueueContents } from './queue-contents.ts';
 import type { OperatorSchedule } from './schedule.ts';
@@ -70,6 +71,11 @@ export interface OperatorBroker extends Pick<
   /** Sends messages that the store of a run kept for this broker. */
   publish(entries: readonly OutboxEntry[]): Promise<void>;
   readDepths(wanted: DepthsWanted): Promise<BrokerDepths>;
+  /**
+   * Sorts a portion of a queue's messages into its lines, or returns one to the queue if its rules by key are gone. For a
+   * queue with such rules that a WorkerPool serves, it is called about every second, and again at once while work is left.
+   */
+  tendLines(queue: string): Promise<Pick<LinesReading, 'hasWorkLeft' | 'nextInMs'>>;
   /**
    * Listens for Celery workers that shut down: they finish their running tasks, but answer no more requests. Returns a
    * function that ends this.

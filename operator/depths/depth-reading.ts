@@ -1,10 +1,15 @@
 import { isNextSoon } from '#core/scaling/starting-soon.ts';
-import type { AskedTask, StoredRules, TakenMessages, WorkerLease } from '#io/brokers/broker-depths.ts';
+import type { AskedTask, LinesDepth, StoredRules, TakenMessages, WorkerLease } from '#io/brokers/broker-depths.ts';
 import type { ScheduleReading } from '#io/brokers/schedule.ts';
 
 /** The last observation of one connection's queues, by their wire names. */
 export interface DepthReading {
+  /** The parked messages too. */
   readonly waiting: ReadonlyMap<string, number>;
+  /** The queues whose messages wait by key. */
+  readonly lines?: ReadonlyMap<string, LinesDepth>;
+  /** The same, and also those for which there is no TaskQueue. */
+  readonly linedQueues?: ReadonlySet<string>;
   readonly held: ReadonlyMap<string, number>;
   /** Tasks of workflows whose time has not come, by queue. Absent when unknown. */
   readonly scheduled?: ReadonlyMap<string, number>;

@@ -89,6 +89,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     retire: (podUid, end, upTo) => thenSend(books.retire(podUid, end, upTo)),
     takeBack: (podUid) => thenSend(books.takeBack(podUid)),
     readDepths: (wanted) => readDepths({ ...options, left, queues }, wanted),
+    tendLines: (queue) => books.tendLines(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     prepare: (wish) => queues.make(wish),
     readQueueFacts: management && ((names) => readQueueFacts(management, names)),
@@ -169,7 +170,9 @@ async function readDepths(
     transport.count(wanted.queues),
     queues.findFull(wanted.queues),
   ]);
-  const returned = [...read.waiting].filter(([, count]) => count > 0).map(([queue]) => queue);
+  const returned = [...read.waiting].flatMap(([queue, count]) =>
+    count > (read.lines?.get(queue)?.parked ?? 0) ? [queue] : [],
+  );
   // A queue that is missing has no count: it is unknown, not empty.
   const sums = [...counts].map(([queue, { waiting }]) => [queue, waiting + (read.waiting.get(queue) ?? 0)] as const);
   const listeners = new Map([...counts].map((each) => [each[0], each[1].listeners]));

@@ -1,7 +1,9 @@
 import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
+import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { isOwnBook } from '../celery-book.ts';
+import { RedisLines } from '../key-lines/redis-lines.ts';
 import type { BrokerTraits, OperatorBroker } from '../operator-broker.ts';
 import type { OperatorSchedule } from '../schedule.ts';
 import { answered } from './answered.ts';
@@ -78,11 +80,9 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
       ]);
       const own = read.books.filter(({ name, silentSeconds }) => isOwnBook(name, cluster, silentSeconds));
       const depths = withCelery(read, await holdings.count(own, Date.now()));
-      const unread = [...depths.lists].filter(([queue, filled]) =>
-        filled.some((list) => !lists.isReadByCelery(queue, list)),
-      );
-      return { ...depths, schedule: scheduled, unread: new Set(unread.map(([queue]) => queue)) };
+      return { ...depths, schedule: scheduled, unread: unreadOf(depths.lists, lists) };
     },
+    tendLines: (queue) => new RedisLines({ client, prefix, lists }).tend(queue, SOON_MS),
     hearShutdowns: ({ left, missed, refused = () => undefined }) =>
       hearShutdownNotices({ openSubscriber, db, prefix, left, missed, refused }),
     hasLease: async (incarnation) => (await answered(client.exists(keys.lease(incarnation)))) === 1,
@@ -101,6 +101,11 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     findFailure: () => Promise.resolve(undefined),
     close: () => Promise.resolve(),
   };
+}
+
+function unreadOf(filled: ReadonlyMap<string, readonly string[]>, lists: QueueLists): ReadonlySet<string> {
+  const unread = [...filled].filter(([queue, names]) => names.some((list) => !lists.isReadByCelery(queue, list)));
+  return new Set(unread.map(([queue]) => queue));
 }
 
 function queueReaders(options: QueueListsOptions): Pick<OperatorBroker, 'contentsOf' | 'otherQueues'> {

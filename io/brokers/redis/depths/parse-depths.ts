@@ -37,7 +37,7 @@ function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
       ...(typeof isResting === 'boolean' ? { isResting } : {}),
       ...(Array.isArray(early) && early.length > 0 ? { early: early.map(String) } : {}),
       ...(isListOfTexts(concerns) ? { concerns } : {}),
-      ...loadingOf(more),
+      ...flagsOf(more),
       ...doneOf(more),
     };
   } catch {
@@ -45,8 +45,9 @@ function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
   }
 }
 
-function loadingOf({ isLoading }: Readonly<Record<string, unknown>>): Pick<WorkerLease, 'isLoading'> {
-  return isLoading === true ? { isLoading } : {};
+function flagsOf(lease: Readonly<Record<string, unknown>>): Pick<WorkerLease, 'isLoading' | 'knowsKeys'> {
+  const { isLoading, knowsKeys } = lease;
+  return { ...(isLoading === true ? { isLoading } : {}), ...(knowsKeys === true ? { knowsKeys } : {}) };
 }
 
 function doneOf({ ended, workedMs, running }: Readonly<Record<string, unknown>>): Pick<WorkerLease, 'done'> {

@@ -4,6 +4,22 @@
 -- takenEver  how many messages workers have taken from each so far
 -- lists      (queue, list) of the less urgent lists that have messages
 -- dead       (queue, number of dead letters) of queues that have any
+-- lines      (queue, JSON of a `LinesDepth`) of queues that have lines
+
+--include ../../key-lines/open-lines.lua
+
+local linedQueues, isLined = redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY'), {}
+for _, queue in ipairs(linedQueues) do isLined[queue] = true end
+
+local function readLines(queue, unsorted)
+  local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+  -- These lines are only looked at, so it does not matter by which rules they were sorted.
+  lines.isOpen = true
+  return {
+    parked = lines.count(), unsorted = unsorted, startable = lines.startsWithin(request.soonMs), merged = lines.state.merged,
+    fullKeys = redis.call('ZCARD', lines.base .. 'full'), hasMerged = lines.hasMerged(),
+  }
+end
 
 local function lengthOf(key)
   local length = redis.pcall('LLEN', key)
@@ -12,6 +28,7 @@ end
 
 local function readQueues(queues)
   local waiting, takenEver, lists, dead = add('waiting', {}), add('takenEver', {}), add('lists', {}), add('dead', {})
+  local lines = add('lines', {})
   local totals = #queues > 0 and redis.call('HMGET', prefix .. 'arp:traffic:taken', unpack(queues))
   for q, queue in ipairs(queues) do
     local keys = {prefix .. 'arp:dead:' .. queue, prefix .. queue}
@@ -22,6 +39,11 @@ local function readQueues(queues)
       if k > 1 then waiting[q] = waiting[q] + count end
       if k == 1 and count > 0 then append(dead, queue, count) end
       if k > 2 and count > 0 then append(lists, queue, keys[k]) end
+    end
+    if isLined[queue] then
+      local depth = readLines(queue, waiting[q])
+      waiting[q] = waiting[q] + depth.parked
+      append(lines, queue, cjson.encode(depth))
     end
   end
 end

@@ -4,6 +4,7 @@
 --   request.prefix      of all keys
 --   request.queues
 --   request.steps       the endings of a queue's lists, without the most urgent list, which has none
+--   request.soonMs      for `startable`
 --   request.podUids     optional: also read all that is not of one queue, and the leases of these pods
 --
 -- Returns names and values in turn. Each part says what it adds. Values are flat lists, unless a part says otherwise.
@@ -57,6 +58,7 @@ if request.podUids then
   else
     add('taken', {})
   end
+  add('linedQueues', linedQueues)
   readPods(request.podUids)
 end
 return answer

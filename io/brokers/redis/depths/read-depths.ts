@@ -1,7 +1,8 @@
 import type { Redis } from 'ioredis';
 import { listEndings, usualPriorityLists } from '#core/celery/queue-key.ts';
+import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
-import type { BrokerDepths, DepthsWanted, StoredRules } from '../../broker-depths.ts';
+import type { BrokerDepths, DepthsWanted, LinesDepth, StoredRules } from '../../broker-depths.ts';
 import { readDepthsLua } from '../../lua-scripts.ts';
 import { parseLeases, parseTaken, partsOf, type Flat } from './parse-depths.ts';
 
@@ -42,7 +43,8 @@ export async function readBrokerDepths(
   const [first = [], ...rest] = chunksOf(queues);
   const steps = listEndings(separators).slice(1);
   const requests = [{ queues: first, podUids }, ...rest.map((chunk) => ({ queues: chunk }))];
-  const calls = requests.map((request) => readDepths.run(broker, [], [JSON.stringify({ prefix, steps, ...request })]));
+  const common = { prefix, steps, soonMs: SOON_MS };
+  const calls = requests.map((request) => readDepths.run(broker, [], [JSON.stringify({ ...common, ...request })]));
   const replies = (await Promise.all(calls)).map((flat) => Object.fromEntries(partsOf(flat as Flat, 2)) as Reply);
   const [waiting, takenEver] = [replies.flatMap((each) => each.waiting), replies.flatMap((each) => each.takenEver)];
   return {
@@ -50,6 +52,7 @@ export async function readBrokerDepths(
     takenEver: new Map(queues.map((queue, at) => [queue, takenEver[at] ?? 0])),
     dead: numbersByName(replies.flatMap(({ dead }) => dead)),
     lists: listsByQueue(replies.flatMap(({ lists }) => partsOf(lists, 2))),
+    lines: linesByQueue(replies.flatMap(({ lines }) => partsOf(lines, 2))),
     ...ofWorkers(replies[0] ?? {}),
   };
 }
@@ -60,6 +63,7 @@ interface Reply extends ReplyOnWorkers {
   readonly takenEver: readonly number[];
   readonly lists: readonly string[];
   readonly dead: Flat;
+  readonly lines: readonly string[];
 }
 
 /** What it says in the first call only. */
@@ -72,12 +76,14 @@ interface ReplyOnWorkers {
   readonly unknown?: Flat;
   readonly rules?: Flat;
   readonly keptFailures?: Flat;
+  readonly linedQueues?: readonly string[];
 }
 
 function ofWorkers(reply: ReplyOnWorkers): Omit<RedisDepths, keyof Omit<Reply, keyof ReplyOnWorkers>> {
   const { taken, books = [], leases = [], resting = [], unknown = [], rules = [], keptFailures = [] } = reply;
   return {
     books: books.map(parseBookTags),
+    linedQueues: new Set(reply.linedQueues),
     servedElsewhere: new Set(reply.servedElsewhere),
     ...(taken === undefined ? {} : { taken: parseTaken(taken) }),
     leases: parseLeases(leases),
@@ -111,6 +117,10 @@ function parseBookTags([name, silent, count, ...tags]: Flat): BookTags {
 function listsByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string, readonly string[]> {
   const byQueue = Map.groupBy(found, ([queue = '']) => queue);
   return new Map([...byQueue].map(([queue, pairs]) => [queue, pairs.map(([, list = '']) => list)]));
+}
+
+function linesByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string, LinesDepth> {
+  return new Map(found.map(([queue = '', json = '']) => [queue, JSON.parse(json) as LinesDepth]));
 }
 
 function chunksOf(queues: readonly string[]): (readonly string[])[] {
