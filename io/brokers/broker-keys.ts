@@ -96,6 +96,11 @@ export class BrokerKeys {
     return `${this.#prefix}arp:call:${name}`;
   }
 
+  /** With RabbitMQ: exists while a copy of a parked call may come (`rabbitmq/held-messages/park.lua`). */
+  parked(call: string): string {
+    return `${this.#prefix}arp:parked:${call}`;
+  }
+
   /** With RabbitMQ: how a queue is to be made, by its name; absent for one without wishes. */
   get wishes(): string {
     return `${this.#prefix}arp:wishes`;

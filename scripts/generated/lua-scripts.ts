@@ -19,6 +19,7 @@ const shared: Readonly<Record<string, string>> = {
   takeFromRabbit: 'io/brokers/rabbitmq/held-messages/take.lua',
   finishOnRabbit: 'io/brokers/rabbitmq/held-messages/finish.lua',
   keepOnRabbit: 'io/brokers/rabbitmq/held-messages/keep.lua',
+  parkFromRabbit: 'io/brokers/rabbitmq/held-messages/park.lua',
   takeFromRedis: 'io/brokers/redis/held-messages/take.lua',
   listTags: 'io/brokers/redis/held-messages/list-tags.lua',
   handBack: 'io/brokers/redis/held-messages/hand-back.lua',
@@ -61,7 +62,7 @@ const constants: Readonly<Record<string, number | string>> = {
   ...{ MESSAGES_A_CALL, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
   ...{ LINES_KEY: keys.lines('').slice(0, -1), LINED_QUEUES_KEY: keys.linedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
   ...{ BELL_KEY: keys.bell(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
-  ...{ UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
+  ...{ PARKED_KEY: keys.parked(''), UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
   ...{ LOG_NAMESPACE_BYTES: logLimits.namespaceBytes, LOG_AGE_MS: logLimits.ageMs },
 };
 

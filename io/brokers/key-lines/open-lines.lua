@@ -7,6 +7,7 @@
 --                The mark is the message's id, unless another message here has that too
 --   order        a sorted set: all marks by their score, which is `rank * RANK + number of arrival`
 --   line$<key>   a sorted set: the marks that wait for nothing but their key's turn
+--   parker       exists while the operator moves the messages of RabbitMQ here. It expires by itself
 --   newcomers, turns, full, later, started, running, taken, workers, places$<worker>   see `turns.lua`
 --   calls, timers, merged$<number>, ended, outcomes                                    see `unique.lua`
 -- A key is `=` and its text, the empty text for messages without one, or `?` for those that cannot be read.
@@ -39,7 +40,8 @@ local function openLines(prefix, queue, rule, time)
   -- lined        how many marks are in the lines of keys
   -- merged       how many messages were ever merged
   -- mergedSince  see `unique.lua`
-  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince'}
+  -- maxPriority  of the queue on RabbitMQ, plus one. 0 while the operator has not said it (`park.lua`)
+  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
   local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
   for at, name in ipairs(fields) do
     stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
@@ -82,6 +84,10 @@ local function openLines(prefix, queue, rule, time)
 
   function lines.count() return call('HLEN', texts) end
   function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
+  function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
+  -- Whether a worker should move messages here from RabbitMQ.
+  lines.parkerKey = base .. 'parker'
+  function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
   lines.state, lines.entryOf = state, entryOf
 
   function lines.close()

@@ -67,6 +67,9 @@ local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (wor
   .. '\n' .. book .. '\n'
 
 local function noteHeld(message)
-  redis.call('SET', keyOf(message), heldHere .. message.tag, 'EX', HELD_SECONDS)
+  -- Only the book has a message that was parked.
+  local isReturned = message.isLined and not worker.bookReturns
+  local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
+  redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
   older.noteHeld(message)
 end

@@ -3,6 +3,7 @@
 --
 --   request.canStop     the worker stops a task that another one has begun. Otherwise both are recorded
 --   message.queue
+--   message.isLined     see `take.lua`
 --   message.isReleased  RabbitMQ no longer has it, which its tag in the book is to say
 --   message.isReleasing the same, and only from now on: it is entered whatever has happened to it
 --

@@ -7,6 +7,7 @@
 --   message.sending         optional: differs each time that a beat sends one message. Only the first to arrive runs
 --   message.knownCopies     after `Unsure`: its `copies`
 --   message.knowsLoss       after `Lost`
+--   message.isLined         the worker has it from the lines of its queue, so it is in the book and may run. It needs no text
 -- A message with nothing but a queue asks only whether a task of that queue may begin.
 --
 -- Returns a JSON list with an object for each message. Its `verdict` is one of these:
@@ -16,20 +17,16 @@
 --   Held       another worker has it, and after a death it would come back only as this one. Keep it, and ask again
 --   Ended      its task is over. Drop it
 --   Shut       the rules of its queue allow no task now, or the pod rests. Look again after `againMs`
+--   Park       its queue has rules by key: give it to `park.lua`
 --   Lost       a worker died with it. Put `headers` into the message, and ask again
 --   Unsure     an equal call has begun before. If RabbitMQ still answers on the channel of this one, it is a new call
 --              or was passed on: then ask again. Otherwise its connection broke, and its copy has overtaken it
 
 --include ../../queue-rules.lua
 --include calls.lua
-
--- For so long a delivery is compared with the copies that have begun.
-local COPIES_SECONDS = 600
-local SENDING_SECONDS = 86400
+--include copies.lua
 
 local rules, marks, rest = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
-local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. message.call end
-local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
 
 -- Most messages meet none of the keys that could stop them, and one command finds that out.
 local function isPlain(message)
@@ -37,41 +34,6 @@ local function isPlain(message)
   local key = keyOf(message)
   local result = worker.resultIsLast and worker.results .. message.id or key
   return redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key) == 0
-end
-
-local function isSecondSending(message)
-  if not message.sending then return false end
-  local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(message.call, '^(.*)#')
-  return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
-end
-
--- A result counts only for a worker that stores it last: the one that asks, or the one that had the call.
-local function hasFinalResult(message, state)
-  if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
-  local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
-  return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
-end
-
-local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
-
-local function refusalOfCopy(message, state, keeper)
-  if keeper == 'RabbitMQ' then
-    if not says(state, 'isAwaited') then
-      redis.call('SET', keyOf(message), 'Held' .. state.ways .. ' isAwaited\n' .. state.book .. '\n' .. state.tag, 'KEEPTTL')
-    end
-    return {verdict = 'Held'}
-  end
-  if keeper then return {verdict = 'Copy'} end
-  local ofOlder = older.verdictOf(message)
-  if ofOlder then return {verdict = ofOlder} end
-  if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
-    redis.call('DEL', lossKeyOf(message))
-    return {verdict = 'Ended'}
-  end
-  local copies = copiesOf(message)
-  if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies = copies} end
-  local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
-  if headers then return {verdict = 'Lost', headers = headers} end
 end
 
 local function refusalOfFirst(message, state, keeper)
@@ -94,6 +56,9 @@ local function refusalOfQueue(queue)
   if starts <= 0 then return {verdict = 'Shut', againMs = againMs} end
 end
 
+-- As `hasKeyRules` in `open-lines.lua`, which is too long to be included here.
+local function isParked(queue) return string.byte(redis.call('HGET', rules, queue) or '', -1) == 125 end
+
 local taken, mayRun = {}, {verdict = 'Run'}
 local function enter(message, entry)
   redis.call('HSET', book, message.tag, entry)
@@ -115,6 +80,7 @@ local function takeWithCare(message, entry)
   -- A message that was returned through Redis is in the book already, and has its place.
   local isInBook = redis.call('HEXISTS', book, message.tag) == 1
   local isRepeated = isInBook and state.isHeld and isOwn(state, message)
+  if not isInBook and isParked(message.queue) then return {verdict = 'Park'} end
   if not isRepeated then
     if isSecondSending(message) then return {verdict = 'Ended'} end
     local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
@@ -125,19 +91,23 @@ local function takeWithCare(message, entry)
       noteStarts(rules, message.queue, serverTime(), book, {message.tag})
     end
     noteHeld(message)
-    if message.isAgain then
-      redis.call('DEL', lossKeyOf(message))
-      redis.call('INCR', copiesKeyOf(message))
-      redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
-    end
+    if message.isAgain then noteCopyBegun(message) end
   end
   return {verdict = redis.call('ZSCORE', marks, message.id) and 'Withdrawn' or 'Run'}
+end
+
+-- Its copies were dropped when it was parked. The note is for those that come later, and for `keep.lua`.
+local function noteLined(message)
+  if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
+  return mayRun
 end
 
 local answers = {}
 for at, message in ipairs(request.messages) do
   if not message.tag then
-    answers[at] = refusalOfQueue(message.queue) or mayRun
+    answers[at] = isParked(message.queue) and {verdict = 'Park'} or refusalOfQueue(message.queue) or mayRun
+  elseif message.isLined then
+    answers[at] = noteLined(message)
   else
     answers[at] = (isPlain(message) and takePlain or takeWithCare)(message, ARGV[at + 2])
   end

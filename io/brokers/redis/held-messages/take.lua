@@ -10,6 +10,7 @@
 --   worker.enlisting   optional: the HSETNX that makes a book of its own known
 --   worker.takesTurns  optional: one message of each queue in turn, as kombu takes them. Otherwise all of the first
 --   worker.mostBytes   optional: no further message is taken once the answer is so long
+--   worker.parks       optional: RabbitMQ is the broker, so the answer has `parking`
 --   request.queues     in the order in which they are served
 --   request.steps      the endings of a queue's lists, the most urgent first
 --   request.first      the number in the first tag
@@ -29,6 +30,7 @@
 --   limited     [{queue, count, againMs, hasMessages}]: how many tasks may still begin, and if none, when to look again
 --   weights     [{queue, weight}]
 --   lined       [at] of the messages that come from the lines of a queue with `perKey` or `unique`
+--   parking     [{queue, listens}] for each such queue: whether to take its messages from RabbitMQ, for `park.lua`
 --   againMs     with such a queue: ask again after this time, or when a task has ended, even if no list gets a message
 
 --include ../../key-lines/open-lines.lua
@@ -218,6 +220,7 @@ for _, queue in ipairs(queues) do
     lines.finish()
     hasMessages, hasMerged = lines.hasTurns(), lines.hasMerged()
     facts.againMs = math.min(facts.againMs or math.huge, lines.againMs())
+    if worker.parks then note('parking', {queue = queue.name, listens = lines.needsParker()}) end
     lines.close()
   end
   if rule then

@@ -1,0 +1,104 @@
+-- Moves messages that RabbitMQ has delivered into the lines of their queue (`key-lines/open-lines.lua`). The operator
+-- calls it, and workers do while the operator does not. `calls.lua` has `worker`; no book is needed. The texts are the
+-- messages as they would be on Redis.
+--
+--   request.queue
+--   request.maxPriority   optional: the highest priority that the queue tells apart. Without it, what the operator has said
+--   request.aloneMs       from the operator: for so long workers are to leave the queue to it. 0 ends that
+--   request.exceeds       optional: park them also beyond `maxParked`, because they cannot go back
+--   request.acknowledged  optional: calls that were parked, and whose acknowledgement is sent
+--   request.doubted       optional: such calls of which RabbitMQ may not have heard, because the connection broke
+--   request.messages      in their order, each with `call`, `id` and `priority`, and what `take.lua` names for copies
+--
+-- Returns a JSON object.
+--   answers    if there are messages: for each message an object as in `take.lua`, or with one of these verdicts
+--     Parked   Redis has it. Acknowledge it, and name it in a later request
+--     Shut     Redis is full, or `maxParked` is reached
+--     NoRule   the queue has no rules by key any more
+--   room       how many bytes may still be parked. Absent without rules by key
+--   listens    whether a worker should take messages of this queue from RabbitMQ now
+
+--include ../../key-lines/open-lines.lua
+--include calls.lua
+--include copies.lua
+
+-- For so long a parked call is noted: while RabbitMQ may have a copy, and after it was told to forget the message.
+local DOUBTED_SECONDS, ACKNOWLEDGED_SECONDS = '86400', '10'
+local SHUT = {verdict = 'Shut', againMs = 250}
+
+local queue = request.queue
+local rule = redis.call('HGET', prefix .. 'RULES_KEY', queue)
+local function noteOf(name) return prefix .. 'PARKED_KEY' .. name end
+
+-- A server that is full refuses this, which changes nothing, but no write after a removal.
+local isFull = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
+for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', noteOf(name), ACKNOWLEDGED_SECONDS) end
+for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', noteOf(name), '', 'EX', DOUBTED_SECONDS) end
+
+local lines = openLines(prefix, queue, rule, serverTime())
+if request.aloneMs == 0 then redis.call('DEL', lines.parkerKey) end
+if not hasKeyRules(rule) then
+  local answers = {}
+  for at in ipairs(request.messages) do answers[at] = {verdict = 'NoRule'} end
+  return cjson.encode({answers = answers[1] and answers, listens = true})
+end
+if (request.aloneMs or 0) > 0 then redis.pcall('SET', lines.parkerKey, '', 'PX', request.aloneMs) end
+
+local function endingOf(rank) return rank > 0 and '\6\22' .. math.min(rank, 9) or '' end
+local endings = {}
+for rank = 0, 9 do endings[rank + 1] = endingOf(rank) end
+lines.tend(endings)
+if request.aloneMs and request.maxPriority then lines.state.maxPriority = request.maxPriority + 1 end
+local maxPriority = lines.state.maxPriority > 0 and lines.state.maxPriority - 1 or request.maxPriority or 0
+
+-- A sender that repeats a message marks it, and may do so long after the first one was acknowledged.
+local function isInLine(message, text)
+  local entry = lines.entryOf(message.id)
+  if not entry or entry.attempt ~= string.match(message.call, '^(.*)#') then return false end
+  local isRead, isSame = pcall(function()
+    local one, other = cjson.decode(entry.text), cjson.decode(text)
+    return one.body == other.body and one.headers.task == other.headers.task and one.headers.eta == other.headers.eta
+  end)
+  return isRead and isSame
+end
+
+local function refusalOf(message, text)
+  if isSecondSending(message) then return {verdict = 'Ended'} end
+  if not message.isAgain then
+    local copies = copiesOf(message)
+    return copies > (message.knownCopies or 0) and {verdict = 'Unsure', copies = copies} or nil
+  end
+  if redis.call('EXISTS', noteOf(message.call)) == 1 or isInLine(message, text) then return {verdict = 'Copy'} end
+  local state = stateIn(redis.call('GET', keyOf(message)))
+  return refusalOfCopy(message, state, keeperOf(state))
+end
+
+local function park(message, text)
+  local rank, bytes = maxPriority - math.max(0, math.min(message.priority or 0, maxPriority)), lines.state.bytes
+  if lines.hasWorkLeft then
+    -- Older messages are still to be sorted.
+    redis.call('LPUSH', prefix .. queue .. endingOf(rank), text)
+  else
+    lines.admit(text, {ending = endingOf(rank), rank = rank, isRabbit = true})
+    -- It is in the schedule, which knows its copies itself. When it is due it comes again, and is no copy then.
+    if lines.state.bytes == bytes then return end
+  end
+  redis.call('SET', noteOf(message.call), '', 'EX', DOUBTED_SECONDS)
+  if message.isAgain then noteCopyBegun(message) end
+end
+
+local answers, hasParked = {}, false
+for at, message in ipairs(request.messages) do
+  -- Older Celery workers know a message by this tag.
+  message.tag = string.match(message.call, '^(.*)#')
+  answers[at] = (isFull or not (request.exceeds or lines.hasRoom())) and SHUT or refusalOf(message, ARGV[at + 2])
+  if not answers[at] then
+    park(message, ARGV[at + 2])
+    answers[at], hasParked = {verdict = 'Parked'}, true
+  end
+end
+if hasParked then ring(prefix .. 'BELL_KEY' .. queue) end
+local room = (isFull or lines.hasWorkLeft) and 0 or lines.room()
+local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and lines.needsParker()}
+lines.close()
+return cjson.encode(reading)
