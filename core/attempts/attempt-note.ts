@@ -24,6 +24,8 @@ export interface AttemptNote {
   readonly untilMs?: number;
   /** `Replaced`: the name of the task, or `celery.chain`, `celery.group` or `celery.chord`. */
   readonly replacedBy?: string;
+  /** The task was not called: its message has ended as this survivor has (`core/celery/merged-call.ts`). */
+  readonly mergedInto?: string;
 }
 
 /**

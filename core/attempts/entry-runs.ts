@@ -67,11 +67,15 @@ export function withEnds(
     const isOld = at < runs.open.length - 1 || nowMs - run.sentAtMs > unseenAfterMs;
     const end = endOf(run, [...others, ...latest], isOld);
     if (end !== undefined) {
-      failing = isFailure(end) ? withFailure(failing, end, showsErrors) : undefined;
+      failing = hasFailed(end) ? withFailure(failing, end, showsErrors) : undefined;
       open = runs.open.slice(at + 1);
     } else if (isOld && hasSuccesses && mayBePushedOut(run, latest)) failing = undefined;
   }
   return { ...runs, open, failing };
+}
+
+function hasFailed(end: EndedAttempt): boolean {
+  return end.state === 'Merged' ? end.error !== undefined : isFailure(end);
 }
 
 /** A task that was lost with its worker usually runs again. */

@@ -83,7 +83,7 @@ function noteOf(value: unknown): AttemptNote | undefined {
     const atMs = wholeOf(fields[key]);
     if (atMs !== undefined) note[key] = atMs;
   }
-  if (fields['stepId'] !== undefined) note.stepId = textOf(fields['stepId']);
+  for (const key of ['stepId', 'mergedInto'] as const) if (fields[key] !== undefined) note[key] = textOf(fields[key]);
   if (fields['error'] !== undefined) note.error = textOf(fields['error'], noteLimits.errorCharacters);
   return note;
 }

@@ -14,3 +14,6 @@ export const uniqueHeader = 'arpeggio_unique';
  * - `result` and `traceback`, as in a result that Celery stores as JSON.
  */
 export const mergedHeader = 'arpeggio_merged';
+
+/** Every merged message carries a copy of the result. A survivor with a longer one leaves none, and the next call runs. */
+export const MOST_MERGED_RESULT_BYTES: number = 8 * 1024 * 1024;

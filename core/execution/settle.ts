@@ -4,6 +4,7 @@ import { ok, type Result } from '../base/result.ts';
 import { noteIdOf } from '../base/task-id.ts';
 import type { DecodeError } from '../celery/decode-error.ts';
 import { celeryException, encodeException } from '../celery/exception.ts';
+import { uniqueHeader } from '../celery/merged-call.ts';
 import { deadLetterOf, poisonText } from '../celery/poison.ts';
 import type { ResultMeta } from '../celery/result-meta.ts';
 import { stepIdOf } from '../celery/step-id-header.ts';
@@ -199,7 +200,7 @@ function retry(message: TaskMessage, outcome: Outcome & { kind: 'Retried' }, con
     return failTask(message, outcome.isBare ? raisedBy('MaxRetriesExceededError', text) : outcome, context);
   }
   const headers = new Map(message.headers);
-  for (const name of [deliveriesHeader, deathsHeader, lostWithHeader, suspectHeader, unknownSinceHeader])
+  for (const name of [deliveriesHeader, deathsHeader, lostWithHeader, suspectHeader, unknownSinceHeader, uniqueHeader])
     headers.delete(name);
   const draft: TaskMessageDraft = {
     ...message,

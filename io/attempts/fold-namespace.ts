@@ -178,8 +178,10 @@ function addToRings({ kept, nowMs, writes, ended: first, late, tracebacks }: Fol
   const add = (name: RingName, entries: readonly RingEntry[]): void => {
     for (const entry of entries) writes.push(ringWrite(ringOf(kept, name), entry, nowMs));
   };
-  const others = ended.filter(({ state }) => state !== 'Succeeded');
-  add('succeeded', ringEntriesOf(ended.filter(({ state }) => state === 'Succeeded')));
+  // A flood of merged calls must not push failures out of their ring.
+  const isUsual = ({ state }: EndedAttempt): boolean => state === 'Succeeded' || state === 'Merged';
+  const others = ended.filter((each) => !isUsual(each));
+  add('succeeded', ringEntriesOf(ended.filter(isUsual)));
   add('others', ringEntriesOf(others));
   for (const attempt of others) {
     const name = attemptName(attempt);

@@ -50,7 +50,7 @@ export class AttemptNotes {
     this.#batches = new NoteBatches({ worker, ...pod, startedAtMs: Math.floor(nowMs()) });
   }
 
-  began(delivery: Delivery, message: TaskMessage): void {
+  began(delivery: Delivery, message: TaskMessage, mergedInto?: string): void {
     const { id, task, retries } = message;
     const { worker, nowMs } = this.#options;
     const beganAtMs = Math.floor(nowMs());
@@ -64,6 +64,7 @@ export class AttemptNotes {
     const replaced = message.headers.get(replacesHeader);
     const stepId = (replaced && decodeString(replaced)) ?? attempt.stepId;
     if (stepId !== id) attempt.note.stepId = stepId;
+    if (mergedInto !== undefined) attempt.note.mergedInto = mergedInto;
     if (message.eta !== null) attempt.note.dueAtMs = Math.floor(msOf(message.eta));
     this.#running.set(delivery, attempt);
     this.#change(attempt);
@@ -80,7 +81,7 @@ export class AttemptNotes {
       this.#batches.owesRollCall = true;
       return;
     }
-    attempt.traceback = traceback ?? undefined;
+    if (attempt.note.mergedInto === undefined) attempt.traceback = traceback ?? undefined;
     if (end.attempt === 'Returned') attempt.note.attempt = end.attempt;
     else Object.assign(attempt.note, end);
     attempt.note.endedAtMs = Math.floor(this.#options.nowMs());

@@ -15,6 +15,7 @@ import { carry } from './carry.ts';
 import { explainLoss } from './explain-loss.ts';
 import { perform, type PerformPorts } from './perform.ts';
 import type { Received } from './receive.ts';
+import { reportSurvivor, survivorEndOf } from './report-survivor.ts';
 import { Settler } from './settler.ts';
 import type { TaskEvents } from './task-events.ts';
 import type { TaskRuns } from './task-runs.ts';
@@ -29,6 +30,8 @@ export type Begun = Exclude<Received, { todo: 'Wait' }>;
 interface Ended {
   readonly outcome: Outcome;
   readonly beganMs: number;
+  /** The worker of its survivor has logged the outcome. */
+  readonly isLogged?: boolean;
 }
 
 export interface InHandOptions {
@@ -88,8 +91,10 @@ export class InHand {
   /** Handles a message, then releases it. */
   handle(delivery: Delivery, received: Begun): void {
     const { ports, runs } = this.#options;
-    runs.tally.work.began(ports.nowMs());
-    void this.#hold(delivery, this.#handle(delivery, received), runs.tally.work);
+    // Merged calls take no time, and would make the tasks that the pool is scaled for look quick.
+    const meter = received.todo === 'End' && received.mergedInto !== undefined ? undefined : runs.tally.work;
+    meter?.began(ports.nowMs());
+    void this.#hold(delivery, this.#handle(delivery, received), meter);
   }
 
   /** Puts a message at the back of its queue. */
@@ -155,7 +160,7 @@ export class InHand {
   async #handle(delivery: Delivery, received: Begun): Promise<void> {
     const { ports, runs, events } = this.#options;
     const beganMs = ports.nowMs();
-    if (received.todo === 'Run' || received.todo === 'End') this.#notes?.began(delivery, received.message);
+    if (received.todo === 'Run') this.#notes?.began(delivery, received.message);
     switch (received.todo) {
       case 'Bury': {
         const { code, message } = received.error;
@@ -163,7 +168,7 @@ export class InHand {
         return this.#settler.settle(settleUnreadable(delivery, received.error, beganMs));
       }
       case 'End':
-        return this.#endUnrun(delivery, received.message, { outcome: received.outcome, beganMs });
+        return this.#endUnrun(delivery, received, beganMs);
       case 'PassOn':
         return this.#toTheBack(delivery, markUnknown(delivery.text, beganMs));
       case 'Carry':
@@ -177,8 +182,12 @@ export class InHand {
     }
   }
 
-  async #endUnrun(delivery: Delivery, message: TaskMessage, { outcome, beganMs }: Ended): Promise<void> {
-    await this.#end(delivery, message, { outcome: await explainLoss(message, outcome, this.#options.ports), beganMs });
+  async #endUnrun(delivery: Delivery, received: Begun & { todo: 'End' }, beganMs: number): Promise<void> {
+    const { ports, runs } = this.#options;
+    const { message, outcome: given, mergedInto } = received;
+    this.#notes?.began(delivery, message, mergedInto);
+    const outcome = await (mergedInto === undefined ? explainLoss(message, given, ports) : runs.adopt(message, given));
+    await this.#end(delivery, message, { outcome, beganMs, isLogged: mergedInto !== undefined && outcome === given });
   }
 
   #carry(delivery: Delivery, carrier: TaskMessage): Promise<void> {
@@ -194,11 +203,11 @@ export class InHand {
     });
   }
 
-  async #end(delivery: Delivery, message: TaskMessage, { outcome, beganMs }: Ended): Promise<void> {
+  async #end(delivery: Delivery, message: TaskMessage, { outcome, beganMs, isLogged }: Ended): Promise<void> {
     const { ports, runs, events, settings } = this.#options;
     const isLost = runs.takeLost(delivery.tag);
     if (this.#isCut || (isLost && outcome.kind !== 'Succeeded')) return;
-    if (settings.tellsFailures !== false) tellFailure(ports.log, message, outcome);
+    if (settings.tellsFailures !== false && isLogged !== true) tellFailure(ports.log, message, outcome);
     const tell = (ended?: ResultMeta): void => {
       events.ended(message, outcome, { ended, beganMs });
       const end = endOf(outcome, { isRetried: ended?.status === 'RETRY', nowMs: ports.nowMs() });
@@ -210,6 +219,8 @@ export class InHand {
     }
     const context = this.#now();
     const leavings = settle(message, outcome, context);
+    const survivor = survivorEndOf(message, outcome, leavings.ended);
+    if (survivor !== undefined) await reportSurvivor(survivor, ports);
     await perform(delivery, message, leavings, { ports: this.#performPorts, context });
     // Whoever hears of the end finds the result.
     tell(leavings.ended);

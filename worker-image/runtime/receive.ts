@@ -5,6 +5,7 @@ import { lossesOf, MOST_DEATHS } from '#core/celery/redelivery.ts';
 import { mostDeathsHeader, onLostHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { mappedTask } from '#core/celery/map-call.ts';
 import { unknownSinceMs } from '#core/celery/unknown-since.ts';
+import { mergedEndOf } from '#core/execution/merged-outcome.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import type { TaskPlace } from '#core/routing/where-known.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
@@ -26,8 +27,8 @@ export type Received =
   | { readonly todo: 'Run'; readonly message: TaskMessage }
   | { readonly todo: 'Wait'; readonly message: TaskMessage; readonly delayMs: number; readonly limitedTask?: string }
   | { readonly todo: 'Carry'; readonly message: TaskMessage }
-  /** The message has an outcome without a run of its task. */
-  | { readonly todo: 'End'; readonly message: TaskMessage; readonly outcome: Outcome }
+  /** The message has an outcome without a run of its task. With `mergedInto` it is that of this survivor. */
+  | { readonly todo: 'End'; readonly message: TaskMessage; readonly outcome: Outcome; readonly mergedInto?: string }
   /** The message goes back to its queue, for workers that know its task. */
   | { readonly todo: 'PassOn'; readonly message: TaskMessage }
   | { readonly todo: 'Bury'; readonly error: DecodeError };
@@ -50,12 +51,18 @@ export function receive(delivery: Pick<Delivery, 'text' | 'isWithdrawn'>, around
   const decoded = decodeMessage(delivery.text);
   if (!decoded.ok) return { todo: 'Bury', error: decoded.error };
   const message = withTaskDefaults(decoded.value, around.tasks.get(decoded.value.task));
-  const { isRevoked, nowMs } = around;
-  const lost = lostBefore(message);
+  const merged = mergedEndOf(message);
+  // A merged call has run no code, so it was neither cut off nor has it killed a worker.
+  const lost = merged === undefined ? lostBefore(message) : undefined;
   if (lost !== undefined) return { todo: 'End', message, outcome: lost };
-  if (delivery.isWithdrawn === true || isRevoked(message.id)) {
+  if (delivery.isWithdrawn === true || around.isRevoked(message.id)) {
     return { todo: 'End', message, outcome: { kind: 'Revoked', reason: 'revoked' } };
   }
+  return merged === undefined ? byItsTimes(message, around) : { todo: 'End', message, ...merged };
+}
+
+function byItsTimes(message: TaskMessage, around: Surroundings): Received {
+  const { nowMs } = around;
   if (message.expires !== null && msOf(message.expires) <= nowMs) {
     return { todo: 'End', message, outcome: { kind: 'Revoked', reason: 'expired' } };
   }

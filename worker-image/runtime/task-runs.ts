@@ -99,6 +99,11 @@ export class TaskRuns {
     }
   }
 
+  /** The outcome of a survivor as that of a merged message, whose own run gets a large result. Never rejects. */
+  async adopt(message: TaskMessage, outcome: Outcome): Promise<Outcome> {
+    return outcome.kind === 'Succeeded' ? await this.#values.store(message, outcome) : outcome;
+  }
+
   /** Code of the task may go on, and what it then writes is not kept. */
   #logged(running: Running, outcome: Outcome): Outcome {
     running.isLogClosed = true;

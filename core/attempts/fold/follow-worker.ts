@@ -174,8 +174,11 @@ class WorkerAttempts {
   }
 
   #end(note: AttemptNote, state: TaskAttemptState, tracebacks: Readonly<Record<string, string>>): void {
-    const { endedAtMs = note.beganAtMs, error, untilMs, id } = note;
-    this.ended.push(endedAttempt(this.#begun(note), this.#at, { state, endedAtMs, error, untilMs }));
+    const { endedAtMs = note.beganAtMs, error, untilMs, id, mergedInto } = note;
+    const ended = endedAttempt(this.#begun(note), this.#at, { state, endedAtMs, error, untilMs });
+    // One run counts as one success or failure, and only its time and wait say something about the task.
+    const isMerged = mergedInto !== undefined && state !== 'Revoked';
+    this.ended.push(isMerged ? { ...ended, state: 'Merged', mergedInto, waitedMs: undefined } : ended);
     this.running.delete(keyOf(note));
     const traceback = error !== undefined && Object.hasOwn(tracebacks, id) ? tracebacks[id] : undefined;
     if (traceback !== undefined) this.tracebacks.set(attemptName(note), traceback);

@@ -33,6 +33,7 @@ export interface EndedAttempt extends BegunAttempt {
   readonly endedAtMs: number;
   readonly error: string | undefined;
   readonly untilMs: number | undefined;
+  readonly mergedInto?: string;
 }
 
 /** The name of its object. It stays the same when the attempt ends. */
@@ -53,6 +54,7 @@ type Row = readonly [
   isWaitEstimated: number,
   error?: string | null,
   untilMs?: number | null,
+  mergedInto?: string,
 ];
 
 /** Attempts as one text, some 70 bytes each: names that they share stand once. A state is its place in `attemptStates`. */
@@ -60,14 +62,16 @@ export function packAttempts(attempts: readonly EndedAttempt[]): string {
   const places = new Map<string, number>();
   const sources: Source[] = [];
   const rows = attempts.map((attempt): Row => {
-    const { task, queue, at, id, retries, beganAtMs, error, untilMs } = attempt;
+    const { task, queue, at, id, retries, beganAtMs, error, untilMs, mergedInto } = attempt;
     const key = `${task}\n${queue}\n${at.pod}\n${at.revision}`;
     const source = places.get(key) ?? sources.push([task, queue, at.pod, at.pool, at.revision, at.image]) - 1;
     places.set(key, source);
     const [state, ranMs] = [attemptStates.indexOf(attempt.state), attempt.endedAtMs - beganAtMs];
     const wait = [attempt.waitedMs ?? null, Number(attempt.isWaitEstimated)] as const;
     const row = [source, id, state, retries, beganAtMs, ranMs, ...wait] as const;
-    return error === undefined && untilMs === undefined ? row : [...row, error ?? null, untilMs ?? null];
+    const longer = [...row, error ?? null, untilMs ?? null] as const;
+    if (mergedInto !== undefined) return [...longer, mergedInto];
+    return error === undefined && untilMs === undefined ? row : longer;
   });
   return JSON.stringify([sources, rows]);
 }
@@ -79,23 +83,26 @@ export function unpackAttempts(text: string | undefined): readonly EndedAttempt[
     const known = sources.map(([task, queue, pod, pool, revision, image]) => {
       return { task, queue, at: { pod, pool, revision, image } };
     });
-    return rows.map(([source, id, state, retries, beganAtMs, ranMs, waitedMs, estimated, error, untilMs]) => {
-      const { task, queue, at } = known[source] as (typeof known)[number];
-      return {
-        task,
-        queue,
-        at,
-        id,
-        retries,
-        beganAtMs,
-        state: attemptStates[state] ?? 'Unknown',
-        endedAtMs: beganAtMs + ranMs,
-        waitedMs: waitedMs ?? undefined,
-        isWaitEstimated: estimated === 1,
-        error: error ?? undefined,
-        untilMs: untilMs ?? undefined,
-      };
-    });
+    return rows.map(
+      ([source, id, state, retries, beganAtMs, ranMs, waitedMs, estimated, error, untilMs, mergedInto]) => {
+        const { task, queue, at } = known[source] as (typeof known)[number];
+        return {
+          task,
+          queue,
+          at,
+          id,
+          retries,
+          beganAtMs,
+          state: attemptStates[state] ?? 'Unknown',
+          endedAtMs: beganAtMs + ranMs,
+          waitedMs: waitedMs ?? undefined,
+          isWaitEstimated: estimated === 1,
+          error: error ?? undefined,
+          untilMs: untilMs ?? undefined,
+          ...(mergedInto === undefined ? {} : { mergedInto }),
+        };
+      },
+    );
   } catch {
     return [];
   }

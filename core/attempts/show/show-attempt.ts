@@ -18,12 +18,12 @@ export function showRunning(attempt: BegunAttempt, at: AttemptPod, namespace: st
 const givenUpUnrun = /^PoisonMessage\(.*died while they ran|^WorkerLostError\(.*the worker that had it before/;
 
 export function showEnded(attempt: EndedAttempt, namespace: string): TaskAttempt {
-  const { at, state, beganAtMs, endedAtMs, error, untilMs } = attempt;
-  const isTimed = state !== 'Lost' && state !== 'Unknown' && !givenUpUnrun.test(error ?? '');
+  const { at, state, beganAtMs, endedAtMs, error, untilMs, mergedInto } = attempt;
+  const isTimed = !['Lost', 'Unknown', 'Merged'].includes(state) && !givenUpUnrun.test(error ?? '');
   const runSeconds = isTimed ? secondsOf(endedAtMs - beganAtMs) : undefined;
   return {
     ...{ ...showBegun(attempt, at, namespace), state, endTime: timeOf(endedAtMs) },
-    ...defined({ runSeconds, error, dueTime: untilMs === undefined ? undefined : timeOf(untilMs) }),
+    ...defined({ runSeconds, error, mergedInto, dueTime: untilMs === undefined ? undefined : timeOf(untilMs) }),
   };
 }
 

@@ -13,6 +13,7 @@ export const attemptStates = [
   'Ignored',
   'Replaced',
   'Unknown',
+  'Merged',
 ] as const;
 
 export type TaskAttemptState = (typeof attemptStates)[number];
@@ -32,7 +33,7 @@ export const taskAttemptSchema = z
     state: z
       .enum(attemptStates)
       .describe(
-        'Retried: it failed and was sent again. Lost: its worker went while it ran. Unknown: it no longer runs, and the note about its end is missing.',
+        'Retried: it failed and was sent again. Lost: its worker went while it ran. Unknown: it no longer runs, and the note about its end is missing. Merged: it did not run, and got the outcome of an equal call.',
       ),
     queue: z.string().describe('The TaskQueue, or the name in the broker if no TaskQueue has it.'),
     retries: z.int().min(0).describe('How often the task was retried before this attempt.'),
@@ -51,6 +52,7 @@ export const taskAttemptSchema = z
       .describe("True if waitSeconds is the age of the queue's oldest message at that time: messages carry no time.")
       .exactOptional(),
     error: z.string().describe('The exception and the start of its message, or why it was revoked.').exactOptional(),
+    mergedInto: z.string().describe('If it is Merged: the id of the task whose outcome it got.').exactOptional(),
     traceback: z
       .string()
       .describe('The end of the traceback. Only when one attempt is read, and only while it is kept.')

@@ -21,6 +21,7 @@ const otherStates: readonly TaskAttemptState[] = [
   'Requeued',
   'Ignored',
   'Replaced',
+  'Merged',
   'Unknown',
 ];
 

@@ -38,6 +38,7 @@ const signs: Readonly<Record<string, StateSign>> = {
   Requeued: sign('turn', 'quiet', 'Requeued'),
   Ignored: sign('dash', 'quiet', 'Ignored'),
   Replaced: sign('dash', 'quiet', 'Replaced'),
+  Merged: sign('dash', 'quiet', 'Merged'),
   Scheduled: sign('clock', 'quiet', 'Scheduled'),
   Queued: sign('ring', 'busy', 'Queued'),
   Held: sign('pause', 'held', 'Held'),

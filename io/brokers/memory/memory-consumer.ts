@@ -70,6 +70,10 @@ export class MemoryConsumer implements Consumer {
     }
   }
 
+  endSurvivor(): Promise<void> {
+    return Promise.resolve();
+  }
+
   handBack(deliveries: readonly Delivery[]): Promise<void> {
     for (const delivery of deliveries.toReversed()) this.#options.broker.handBack(delivery);
     return Promise.resolve();

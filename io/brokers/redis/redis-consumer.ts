@@ -6,6 +6,8 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { byTaking, parseTag, podHead } from '../delivery-tag.ts';
+import type { SurvivorEnd } from '../key-lines/key-lines.ts';
+import { RedisLines } from '../key-lines/redis-lines.ts';
 import { handBackLua, listTagsLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
@@ -43,6 +45,8 @@ export interface RedisConsumer extends Consumer {
   readonly isMakingRoom: boolean;
   /** What may still be taken after the latest claim, from the queues that have rules. */
   readonly left: ReadonlyMap<string, Left>;
+  /** Set if a queue has `perKey` or `unique`: after this time a claim may find a message although no list has got one. */
+  readonly againMs: number | undefined;
   /** The weights of queues that have one. */
   readonly weights: ReadonlyMap<string, number>;
 }
@@ -68,6 +72,7 @@ class ConsumerOnRedis implements RedisConsumer {
   readonly #control: RedisControl;
   readonly #settlements: RedisSettlements;
   readonly #claims: RedisClaims;
+  readonly #lines: RedisLines;
   /** The tags of claimed messages that are neither finished nor handed back. For suspects with their death. */
   readonly #held = new ChurnMap<string, string | undefined>();
   #claimed = 0;
@@ -78,6 +83,7 @@ class ConsumerOnRedis implements RedisConsumer {
   /** Whether the latest claim found only messages that this worker may not take now. */
   #isPassedOver = false;
   left: ReadonlyMap<string, Left> = new Map();
+  againMs: number | undefined;
 
   constructor(options: RedisConsumerOptions, lists: QueueLists, incarnation: string) {
     this.#options = options;
@@ -85,6 +91,7 @@ class ConsumerOnRedis implements RedisConsumer {
     this.incarnation = incarnation;
     this.#lists = lists;
     this.#claims = new RedisClaims({ ...options, keys: this.#keys, lists, incarnation });
+    this.#lines = new RedisLines({ ...options, lists });
     this.#settlements = new RedisSettlements({ ...options, keys: this.#keys, lists });
     const schedule = new RedisSchedule({ ...options, lists, sendDue: options.courier?.sendDue });
     this.schedule = afterStoring(schedule, (tags) => {
@@ -119,12 +126,13 @@ class ConsumerOnRedis implements RedisConsumer {
     const claimed = await this.#claims.claimMessages({ most, first, atWork });
     this.#isUnanswered = false;
     this.isResting = claimed === undefined;
-    const { deliveries, leavesSome, makesRoom, left } = claimed ?? nothingClaimed;
+    const { deliveries, leavesSome, makesRoom, left, againMs } = claimed ?? nothingClaimed;
     this.left = left;
+    this.againMs = againMs;
     this.isMakingRoom = makesRoom;
     this.#isPassedOver = leavesSome && deliveries.length === 0;
     const isLimited = leavesSome || left.size > 0 || deliveries.some(({ suspicion }) => suspicion !== undefined);
-    this.isDrained = deliveries.length < most && !isLimited;
+    this.isDrained = deliveries.length < most && !isLimited && againMs === undefined;
     for (const { tag, suspicion } of deliveries) this.#held.set(tag, suspicion?.death);
     return deliveries;
   }
@@ -140,6 +148,10 @@ class ConsumerOnRedis implements RedisConsumer {
       if (death !== undefined && isCleared(publications)) deaths.push(death);
     }
     if (deaths.length > 0) await this.#clear(deaths);
+  }
+
+  endSurvivor(end: SurvivorEnd): Promise<void> {
+    return this.#lines.endSurvivor(end);
   }
 
   /** Clears suspects that did not kill the worker. If this fails, they remain suspects for a day at most. */
@@ -167,7 +179,7 @@ class ConsumerOnRedis implements RedisConsumer {
   awaitWork(signal: AbortSignal): Promise<void> {
     if (this.isResting || this.#isPassedOver) return this.#wake.waitAtRest(signal);
     const shut = [...this.left].filter(([, { count }]) => count === 0);
-    return this.#wake.wait(signal, new Map(shut.map(([queue, { againMs }]) => [queue, againMs])));
+    return this.#wake.wait(signal, new Map(shut.map(([queue, { againMs }]) => [queue, againMs])), this.againMs);
   }
 
   obey(nodename: string, answer: ControlAnswer): Promise<void> {

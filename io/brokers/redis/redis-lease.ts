@@ -44,7 +44,7 @@ export class RedisLease {
     const gone: string[] = [];
     for (let start = 0; start === 0 || start < tags.length; start += TAGS_A_CALL) {
       const args = [
-        JSON.stringify({ ...text, canRest: true }),
+        JSON.stringify({ ...text, canRest: true, knowsKeys: true }),
         LEASE_MS,
         number,
         ...tags.slice(start, start + TAGS_A_CALL),

@@ -46,6 +46,7 @@ export class RedisWake {
   #shut: ShutQueues = new Map();
   /** Whether a task of this worker has ended since it last waited. */
   #hasFreedPlace = false;
+  #waitsForPlace = false;
   #isClosed = false;
 
   constructor(options: RedisWakeOptions) {
@@ -63,9 +64,14 @@ export class RedisWake {
     this.#watches = [hearBells, ...peeks].map((call) => ({ client: openBlocking(), call, isStanding: false }));
   }
 
-  /** Resolves when there may be work or the signal aborts. One caller at a time. Shut queues wake nobody. */
-  async wait(signal: AbortSignal, shut: ShutQueues = new Map()): Promise<void> {
-    const mayBeOpen = this.#hasFreedPlace && shut.size > 0;
+  /**
+   * Resolves when there may be work or the signal aborts. One caller at a time. Shut queues wake nobody. `parkedMs` is when
+   * to look at parked messages again, which are in no list.
+   */
+  async wait(signal: AbortSignal, shut: ShutQueues = new Map(), parkedMs = Infinity): Promise<void> {
+    const againMs = Math.min(parkedMs, ...shut.values());
+    this.#waitsForPlace = againMs < Infinity;
+    const mayBeOpen = parkedMs === 0 || (this.#hasFreedPlace && this.#waitsForPlace);
     this.#hasFreedPlace = false;
     if (signal.aborted || this.#isClosed || mayBeOpen) return;
     this.#shut = shut;
@@ -73,7 +79,7 @@ export class RedisWake {
     this.#wake = () => resolve(undefined);
     signal.addEventListener('abort', this.#wake, { once: true });
     const look = setInterval(() => void this.#look(), LOOK_EVERY_MS);
-    const again = shut.size === 0 ? undefined : setTimeout(this.#wake, Math.min(...shut.values()));
+    const again = this.#waitsForPlace ? setTimeout(this.#wake, againMs) : undefined;
     // The result of a quick task goes first, because somebody may wait for it.
     const standing = setImmediate(() => this.#watches.forEach((watch) => void this.#stand(watch)));
     await promise;
@@ -84,9 +90,9 @@ export class RedisWake {
     this.#wake = undefined;
   }
 
-  /** Notes that a task of this worker has ended. A queue that was shut by `maxInFlight` may have a place now. */
+  /** Notes that a task of this worker has ended. A queue or a key that was shut by `maxInFlight` may have a place now. */
   noteEnded(): void {
-    if (this.#wake !== undefined && this.#shut.size > 0) this.#wake();
+    if (this.#wake !== undefined && this.#waitsForPlace) this.#wake();
     else this.#hasFreedPlace = true;
   }
 

@@ -15,7 +15,7 @@ export interface AskedAttempts {
   readonly nowMs: number;
 }
 
-const notInOthers: ReadonlySet<string> = new Set(['Scheduled', 'Running', 'Succeeded']);
+const notInOthers: ReadonlySet<string> = new Set(['Scheduled', 'Running', 'Succeeded', 'Merged']);
 
 const ringTexts = { succeeded: 'that succeeded', others: 'that did not succeed' } as const;
 
@@ -61,7 +61,7 @@ function lacksCause({ state, error = '' }: EndedAttempt): boolean {
 function ringsFor({ allows }: TaskSelection): readonly AttemptRing[] {
   const hasOthers = attemptStates.some((state) => !notInOthers.has(state) && allows('state', state));
   return [
-    ...(allows('state', 'Succeeded') ? (['succeeded'] as const) : []),
+    ...(allows('state', 'Succeeded') || allows('state', 'Merged') ? (['succeeded'] as const) : []),
     ...(hasOthers ? (['others'] as const) : []),
   ];
 }
