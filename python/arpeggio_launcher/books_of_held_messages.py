@@ -19,6 +19,7 @@ from redis import Redis
 from redis.client import Pipeline
 
 from . import shared_with_operator as shared
+from .early_places import EarlyPlaces
 from .pod import Pod
 from .pod_status import log
 from .redis_errors import REDIS_ERRORS
@@ -48,6 +49,7 @@ class Books:
         self.held: set[str] = set()
         # The latest tags of tasks that must never run twice, also if Redis forgets their acknowledgement.
         self.acknowledged_early: deque[str] = deque(maxlen=MOST_REMEMBERED)
+        self.early = EarlyPlaces(client, prefix + shared.EARLY_TAGS_KEY + self.messages_key)
         # Tags of ended tasks whose entries are still there. The next report removes them.
         self.to_remove: set[str] = set()
         # The arguments of the HSETNX that makes the books known.
@@ -56,12 +58,18 @@ class Books:
         self._forget = client.register_script(FORGET)
 
     def remove(self, pipe: Pipeline, tag: str) -> None:
+        self.early.enter_if_running(pipe, tag)
         pipe.hdel(self.messages_key, tag).zrem(self.index_key, tag)
 
     def forget(self, tag: str) -> None:
         """Removes an entry now, or with the next report."""
         try:
-            self._forget(keys=[self.messages_key, self.index_key], args=[tag])
+            if tag in self.early.running:
+                with self.client.pipeline() as pipe:
+                    self.remove(pipe, tag)
+                    pipe.execute()
+            else:
+                self._forget(keys=[self.messages_key, self.index_key], args=[tag])
             self.to_remove.discard(tag)
         except REDIS_ERRORS:
             self.to_remove.add(tag)

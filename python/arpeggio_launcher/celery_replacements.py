@@ -41,6 +41,7 @@ from .on_redis.free_slots import FreeSlots
 from .on_redis.intake import RedisIntake
 from .on_redis.lost_connection import mark_as_unbegun
 from .one_trip_results import OneTripResults
+from .pod import Pod
 from .replacing import Replacement, change, rely_on, wrap
 from .result_store import (
     KEY_PREFIXES,
@@ -65,7 +66,7 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _for_sending(parts)
     yield from _for_changing_servers(parts)
     if isinstance(parts.intake, RedisIntake):
-        yield from _on_redis(parts.intake)
+        yield from _on_redis(parts.intake, parts.pod)
     if isinstance(parts.intake, RabbitIntake):
         yield from _for_queues_of_rabbitmq(parts)  # First, so that the wrappers of the intake are called before these.
         yield from _on_rabbitmq(parts.intake)
@@ -160,8 +161,8 @@ def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('kombu.transport.pyamqp:Message.__init__', note_sent_anew)
 
 
-def _on_redis(intake: RedisIntake) -> Iterator[Replacement]:
-    slots, lost = FreeSlots(intake), intake.lost_connection
+def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
+    slots, lost = FreeSlots(intake, pod), intake.lost_connection
     yield wrap('celery.worker.consumer:Consumer.on_close', intake.forget_waiting, intake.keep_slots)
     yield wrap('kombu.transport.redis:Channel._brpop_start', intake.ask_if_due)
     yield wrap('kombu.transport.redis:Channel._brpop_read', intake.read_answer)

@@ -25,8 +25,13 @@ class Intake(ABC):
 
     def is_closed(self) -> bool:
         """Whether the worker must not ask for messages now. Some pools would do so while they shut down."""
-        is_full = self._pod.prefetch == 1 and len(state.reserved_requests) >= self._pod.slots
+        is_full = not self.prefetches() and len(state.reserved_requests) >= self._pod.slots
         return self._orders.must_rest() or self._isolation.needs_room() or is_full or is_shutting_down()
+
+    def prefetches(self) -> bool:
+        """A message that waited here for a slot would keep the place of its key, and the next key from its turn."""
+        orders = self._orders
+        return self._pod.prefetch > 1 and not (orders.queue_rules and any(map(orders.has_key_rules, self._pod.queues)))
 
     def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         """Tasks that wait for a suspect or for their rate have not begun. A new connection brings them again."""
@@ -54,6 +59,9 @@ class Intake(ABC):
         consumer.initial_prefetch_count = max(consumer.initial_prefetch_count, self._pod.slots * self._pod.prefetch)
         consumer._maximum_prefetch_restored = True
         return closed
+
+    def note_place_free(self) -> None:  # noqa: B027
+        """A task that was acknowledged early has ended, so the next one of its key may begin. Any thread calls it."""
 
     def end(self) -> None:  # noqa: B027
         """The worker has stopped, and its books are about to be closed."""

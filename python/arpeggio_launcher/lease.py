@@ -75,6 +75,7 @@ class Lease:
             'busy': len(early),
             'queues': self.pod.queues,
             'canRest': True,
+            'knowsKeys': True,
             'isResting': is_resting,
             'early': early,
             'concerns': self.concerns,
@@ -98,3 +99,4 @@ class Lease:
         books.to_remove.difference_update(ended)
         books.held.difference_update(ended)
         self.orders.update(rest_ms, bool(has_withdrawn), queue_rules)
+        books.early.renew()

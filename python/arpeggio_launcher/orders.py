@@ -22,6 +22,10 @@ class Orders:
         """A pod that is about to be removed takes no messages."""
         return time.monotonic() < self._rests_until
 
+    def has_key_rules(self, queue: str) -> bool:
+        """Whether the queue has `perKey` or `unique`. Only those rules end with a JSON object."""
+        return self.queue_rules.get(queue, b'').endswith(b'}')
+
     def weight_of(self, queue: str) -> int:
         fields = self.queue_rules.get(queue, b'').split()
         return int(fields[3]) if len(fields) > 3 else 1

@@ -61,7 +61,9 @@ class WorkerParts:
         self.attempts = AttemptObserver(self.record, self.intake, pod.node_name)
         self.logs = LogKeeper(pod, servers)
         self.requeues = Requeues(books, self.settings)
-        conclusion = Conclusion(self.intake, self.attempts, self.failed_messages, self.requeues, self.work, self.logs)
+        conclusion = Conclusion(
+            self.intake, self.attempts, self.failed_messages, self.requeues, self.work, self.logs, books.early
+        )
         self.requests = RequestHook(conclusion, guard.note_request)
         self.withdrawals = Withdrawals(books, orders)
         self.admission = Admission(

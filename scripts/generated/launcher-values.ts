@@ -72,6 +72,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     REST_KEY: keys.rest(''),
     VOID_KEY: keys.void(''),
     BELL_KEY: keys.bell(''),
+    EARLY_TAGS_KEY: keys.earlyTags(''),
     TAG_START: tagHead('').slice(0, -1),
     WITHDRAWN_KEY: keys.marked,
     DEATHS_KEY: keys.deaths,

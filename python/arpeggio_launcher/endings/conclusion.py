@@ -22,6 +22,7 @@ from .killed_child import MemoryKills
 
 if TYPE_CHECKING:
     from ..attempts.observer import AttemptObserver
+    from ..early_places import EarlyPlaces
     from ..failed_messages import FailedMessages
     from ..intake import Intake
     from ..kept_logs.keeper import LogKeeper
@@ -37,7 +38,13 @@ class Conclusion:
     requeues: Requeues
     work: WorkDone
     logs: LogKeeper | None = None
+    early: EarlyPlaces | None = None
     kills: MemoryKills = field(default_factory=MemoryKills)
+
+    def expect_settlement(self, request: Request, returns: bool) -> None:
+        if self.early and request.time_start and not request.arpeggio_has_ended:
+            self.early.note_acknowledged(self.intake.tag_of(request))
+        self.intake.expect_settlement(request, returns)
 
     def begin(self, request: Request) -> None:
         """Before Celery hears of the end, and forgets that the task ran."""
@@ -57,6 +64,7 @@ class Conclusion:
         finally:
             unsettled_requests.discard(request)
             self.free_slot(request)
+            self._free_place(request)
             self.attempts.note_end(request, ending)
             if self.logs:
                 self.logs.note_end(request, ending)
@@ -65,6 +73,11 @@ class Conclusion:
         # Celery removes a request by its id, which a retry may have by now.
         if request in state.reserved_requests or request in state.active_requests:
             state.task_ready(request)
+
+    def _free_place(self, request: Request) -> None:
+        if self.early and self.early.running and self.intake.tag_of(request) in self.early.running:
+            self.early.leave(self.intake.tag_of(request))
+            self.intake.note_place_free()
 
     def _decide(self, request: Request, ending: Ending) -> None:
         if ending.settlement is Settlement.REQUEUE or (isinstance(ending.error, Reject) and ending.error.requeue):

@@ -120,7 +120,7 @@ def _is_due(request: WatchedRequest, settlement: Settlement) -> bool:
     if ending:
         ending.settlement = ending.settlement or settlement
         return False
-    request.arpeggio_conclusion.intake.expect_settlement(request, returns=settlement is Settlement.REQUEUE)
+    request.arpeggio_conclusion.expect_settlement(request, returns=settlement is Settlement.REQUEUE)
     return True
 
 

@@ -12,6 +12,7 @@ from typing import Any, Callable
 
 from kombu.transport.redis import MultiChannelPoller, Transport
 
+from ..pod import Pod
 from .intake import RedisIntake
 from .taker import Taker
 
@@ -20,8 +21,9 @@ NEXT_TURN_SECONDS = 0.001
 
 
 class FreeSlots:
-    def __init__(self, intake: RedisIntake) -> None:
+    def __init__(self, intake: RedisIntake, pod: Pod) -> None:
         self._intake = intake
+        self._pod = pod
         self._full_since: float | None = None
         # The timer that counts: for which connection it was set, and when it ends.
         self._timer: tuple[Taker | None, float] = (None, math.inf)
@@ -51,9 +53,12 @@ class FreeSlots:
         now = time.monotonic()
         if not self._intake.is_closed() and taker.channel.qos.can_consume():
             self._full_since = None
-            return max(NEXT_TURN_SECONDS, taker.due_at - now)
+            seconds = max(NEXT_TURN_SECONDS, taker.due_at - now)
+            # Only with prefork does the end of a task wake the loop.
+            awaits_end = taker.waits_for_room and self._pod.pool_type != 'prefork'
+            return min(seconds, _tenth_of(now - taker.last_taken_at)) if awaits_end else seconds
         self._full_since = self._full_since or now
-        return min(1, max(0.005, (now - self._full_since) / 10))
+        return _tenth_of(now - self._full_since)
 
     def _set_timer(self, taker: Taker) -> None:
         seconds = self._seconds_until_look(taker)
@@ -69,3 +74,7 @@ class FreeSlots:
             self._timer = (None, math.inf)
             if taker is self._intake.taker:
                 self._set_timer(taker)
+
+
+def _tenth_of(seconds: float) -> float:
+    return min(1, max(0.005, seconds / 10))

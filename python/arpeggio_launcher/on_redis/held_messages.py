@@ -75,6 +75,8 @@ class HeldMessages:
         self._books.held.update(each.tag for each in messages)
         self._known_below, self.request = request.first + request.most, None
         facts = json.loads(answer[0])
+        if 'lined' in facts:
+            self._books.early.note_lined((messages[at].tag for at in facts['lined']), self._books.held)
         if 'keepsEnded' not in facts:
             self._books.to_remove.difference_update(request.ended)
             self._books.held.difference_update(request.ended)

@@ -99,6 +99,11 @@ class RedisIntake(Intake):
         if taker:
             taker.note_ended()
 
+    def note_place_free(self) -> None:
+        taker = self.taker
+        if taker:
+            taker.note_ended()
+
     def taker_of(self, poller: MultiChannelPoller) -> Taker | None:
         taker = self.taker
         return taker if taker and taker.channel in poller._channels else None
@@ -168,7 +173,7 @@ class RedisIntake(Intake):
         channel, pod, weight_of = taker.channel, self._pod, self._orders.weight_of
         queues = channel._queue_cycle.consume(len(channel.active_queues))
         most = channel.qos.can_consume_max_estimate() or 1
-        if pod.prefetch == 1:
+        if not self.prefetches():
             most = min(most, pod.slots - len(state.reserved_requests))
         if self._isolation.running or pod.pool_type == 'solo':
             most = 1

@@ -6,6 +6,7 @@ The request goes over kombu's own connection, so kombu's loop waits for the answ
 from __future__ import annotations
 
 import hashlib
+import math
 import time
 from typing import Any, Callable
 
@@ -42,6 +43,9 @@ class Taker:
         self.request: Request | None = None
         # By the monotonic clock, when the next request is due.
         self.due_at = 0.0
+        # Whether the end of a task may let this worker take a message that it cannot have now.
+        self.waits_for_room = False
+        self.last_taken_at = 0.0
         self._held = held
         self._orders = orders
         self._prefix = books.prefix
@@ -54,11 +58,12 @@ class Taker:
         self._at_once = 1
         self._vain_wakes = 0
         self._was_woken = False
-        self._waits_for_room = False
+        self._has_ended_since_request = False
         self._last_used: dict[str, int] = {}
 
     def ask(self, queues: list[str], most: int, at_work: int) -> None:
         most = min(most, self._at_once) if self._is_order_known else 1
+        self._has_ended_since_request = False
         inputs = self._held.ask(queues, self._steps, most, at_work, self._takes_turns, self.acks.take_all())
         self.request = self._held.request
         script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
@@ -95,8 +100,9 @@ class Taker:
             self.request = None
 
     def note_ended(self) -> None:
-        """A queue that `maxInFlight` has shut may have a place now, or this worker room for a suspect."""
-        if self._waits_for_room:
+        """A queue or a key that `maxInFlight` has shut may have a place now, or this worker room for a suspect."""
+        self._has_ended_since_request = True
+        if self.waits_for_room:
             self.due_at = 0
 
     def _deliver_all(
@@ -121,21 +127,24 @@ class Taker:
         for taken in messages:
             self.channel._queue_cycle.rotate(taken.queue)
             self._last_used[self._prefix + taken.queue + taken.step] = request.first
+            self.last_taken_at = time.monotonic()
         if 'withdrawn' in facts:
             self._orders.has_withdrawn = True  # The next report would say so too late for these messages.
         is_vain, self._was_woken = self._was_woken and not messages, False
         self._vain_wakes = 0 if messages else self._vain_wakes + is_vain
         self._at_once = min(2 * self._at_once, MOST_AT_ONCE) if 'hasMore' in facts else 1
         shut = [each for each in facts.get('limited', ()) if each['hasMessages'] and not each['count']]
-        self._waits_for_room = bool(shut) or 'leavesSome' in facts
-        if 'hasMore' in facts:
+        self.waits_for_room = bool(shut) or 'leavesSome' in facts or 'againMs' in facts
+        if 'hasMore' in facts or facts.get('againMs') == 0 or (self.waits_for_room and self._has_ended_since_request):
             self.due_at = 0
             return
         waits = {each['queue']: each['againMs'] / 1000 for each in shut}
         # A list with a message that this worker may not take would wake it at once, again and again.
         polls = 'rests' in facts or 'leavesSome' in facts or (is_vain and self._vain_wakes > MOST_VAIN_WAKES)
         is_watched = not polls and self.watch.watch(self._lists_of(set(request.queues) - set(waits)))
-        self.due_at = time.monotonic() + min([LOOK_SECONDS if is_watched else POLL_SECONDS, *waits.values()])
+        # What waits by its key is in no list, so nothing wakes the worker when it may begin.
+        for_lines = facts.get('againMs', math.inf) / 1000
+        self.due_at = time.monotonic() + min(LOOK_SECONDS if is_watched else POLL_SECONDS, for_lines, *waits.values())
 
     def _lists_of(self, queues: set[str]) -> list[str]:
         """Those that had a message lately come first, then those without a priority."""
