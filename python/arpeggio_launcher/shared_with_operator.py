@@ -1872,24 +1872,38 @@ local function canonical(value)
   return '{' .. table.concat(parts, ',') .. '}'
 end
 local function tableIn(value) return type(value) == 'table' and value or {} end
-local function argumentsOf(message)
-  if message.arguments then return message.arguments end
+local function isDoubtful(value)
+  if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
+  for _, each in pairs(value) do
+    if isDoubtful(each) then return true end
+  end
+  return next(value) == nil
+end
+local function argumentsOf(message, decode)
+  if message[decode] then return message[decode] end
   local envelope = message.envelope
   assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
   assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
-  local body = decodeExactly(tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body)
-  message.arguments = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
-  return message.arguments
+  message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
+  local body = decode(message.body)
+  message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
+  return message[decode]
 end
-local function valueAt(message, path)
+local function allArgumentsOf(message)
+  local all = argumentsOf(message, cjson.decode)
+  local isExact = not (next(all.args) and isDoubtful(all.args) or next(all.kwargs) and isDoubtful(all.kwargs))
+  return isExact and all or argumentsOf(message, decodeExactly)
+end
+local function valueAt(message, path, isExact)
   local value = message.task
-  if path[1] == 'headers' then value = tableIn(decodeExactly(message.text).headers) end
-  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message)[path[1]] end
+  if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
+  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message, isExact and decodeExactly or cjson.decode)[path[1]] end
   for at = 2, #path do
     local step, within = path[at], tableIn(value)
     value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
-    assert(not tableIn(value)['arpeggio.dev/mark'])
+    assert(type(value) ~= 'table' or not value['arpeggio.dev/mark'])
   end
+  if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
   if value ~= cjson.null then return value end
 end
 local function keyOf(message, path)
@@ -1903,7 +1917,7 @@ local function keyOf(message, path)
 end
 local function callOf(message, key, path)
   if key == UNREADABLE then return end
-  local isRead, value = pcall(path and valueAt or argumentsOf, message, path)
+  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
   if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
 end
 local function etaOf(headers)
@@ -1929,7 +1943,7 @@ local function readMessage(text)
   return {
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
-    attempt = id and id .. '.' .. retries or '',
+    attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
     isRetry = retries > 0 or isLaterAttempt(headers),
   }
 end
@@ -2207,7 +2221,7 @@ function lines.endSurvivor(name, id, outcome)
   settleGroup(name, group)
   return false
 end
-local PORTION, PORTION_BYTES = 200, 1024 * 1024
+local PORTION, PORTION_BYTES = 200, 256 * 1024
 local sorting, schedule
 local function openSchedule()
 local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
@@ -2313,13 +2327,14 @@ end
 local function sortList(list, from, length)
   local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
   while left > 0 and bytes > 0 do
-    local part, longest = call('LRANGE', list, -math.min(page, left), -1), 1
-    for at = #part, 1, -1 do
-      isBack = lines.admit(part[at], from)
-      bytes, longest = bytes - #part[at], math.max(longest, #part[at])
+    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
+    while count < #part and bytes > 0 do
+      local text = part[#part - count]
+      isBack = lines.admit(text, from)
+      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
     end
-    call('LTRIM', list, 0, -#part - 1)
-    left, length, page = #part > 0 and left - #part or 0, length - #part, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
+    call('LTRIM', list, 0, -count - 1)
+    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
   end
   return length, length > 0 and isBack
 end
@@ -2914,24 +2929,38 @@ local function canonical(value)
   return '{' .. table.concat(parts, ',') .. '}'
 end
 local function tableIn(value) return type(value) == 'table' and value or {} end
-local function argumentsOf(message)
-  if message.arguments then return message.arguments end
+local function isDoubtful(value)
+  if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
+  for _, each in pairs(value) do
+    if isDoubtful(each) then return true end
+  end
+  return next(value) == nil
+end
+local function argumentsOf(message, decode)
+  if message[decode] then return message[decode] end
   local envelope = message.envelope
   assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
   assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
-  local body = decodeExactly(tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body)
-  message.arguments = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
-  return message.arguments
+  message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
+  local body = decode(message.body)
+  message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
+  return message[decode]
 end
-local function valueAt(message, path)
+local function allArgumentsOf(message)
+  local all = argumentsOf(message, cjson.decode)
+  local isExact = not (next(all.args) and isDoubtful(all.args) or next(all.kwargs) and isDoubtful(all.kwargs))
+  return isExact and all or argumentsOf(message, decodeExactly)
+end
+local function valueAt(message, path, isExact)
   local value = message.task
-  if path[1] == 'headers' then value = tableIn(decodeExactly(message.text).headers) end
-  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message)[path[1]] end
+  if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
+  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message, isExact and decodeExactly or cjson.decode)[path[1]] end
   for at = 2, #path do
     local step, within = path[at], tableIn(value)
     value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
-    assert(not tableIn(value)['arpeggio.dev/mark'])
+    assert(type(value) ~= 'table' or not value['arpeggio.dev/mark'])
   end
+  if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
   if value ~= cjson.null then return value end
 end
 local function keyOf(message, path)
@@ -2945,7 +2974,7 @@ local function keyOf(message, path)
 end
 local function callOf(message, key, path)
   if key == UNREADABLE then return end
-  local isRead, value = pcall(path and valueAt or argumentsOf, message, path)
+  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
   if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
 end
 local function etaOf(headers)
@@ -2971,7 +3000,7 @@ local function readMessage(text)
   return {
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
-    attempt = id and id .. '.' .. retries or '',
+    attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
     isRetry = retries > 0 or isLaterAttempt(headers),
   }
 end
@@ -3249,7 +3278,7 @@ function lines.endSurvivor(name, id, outcome)
   settleGroup(name, group)
   return false
 end
-local PORTION, PORTION_BYTES = 200, 1024 * 1024
+local PORTION, PORTION_BYTES = 200, 256 * 1024
 local sorting, schedule
 local function openSchedule()
 local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
@@ -3355,13 +3384,14 @@ end
 local function sortList(list, from, length)
   local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
   while left > 0 and bytes > 0 do
-    local part, longest = call('LRANGE', list, -math.min(page, left), -1), 1
-    for at = #part, 1, -1 do
-      isBack = lines.admit(part[at], from)
-      bytes, longest = bytes - #part[at], math.max(longest, #part[at])
+    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
+    while count < #part and bytes > 0 do
+      local text = part[#part - count]
+      isBack = lines.admit(text, from)
+      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
     end
-    call('LTRIM', list, 0, -#part - 1)
-    left, length, page = #part > 0 and left - #part or 0, length - #part, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
+    call('LTRIM', list, 0, -count - 1)
+    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
   end
   return length, length > 0 and isBack
 end

@@ -74,6 +74,29 @@ describe('keys', () => {
     expect(idsOf(await (await worker()).claim(9))).toBe('n1 u1 n2');
   });
 
+  test.each([
+    ['9007199254740993', '9007199254740992', 'one two'],
+    ['{"id": [-9007199254740993]}', '{"id": [-9007199254740992]}', 'one two'],
+    ['[]', '{}', 'one two'],
+    ['7', '"7"', 'one'],
+  ])('%s and %s, in an argument or a header, let %s pass a mutex', async (one, two, runs) => {
+    for (const path of [key, 'headers.tenant']) {
+      await redis.client().flushall();
+      const { send, worker } = await lab({ perKey: { key: path, maxInFlight: 1 } });
+      const withKey = (id: string, value: string): string =>
+        call(id, '[]', `{"tenant": ${value}}`, { tenant: 0 }).replace('"tenant":0', `"tenant":${value}`);
+      await send([withKey('one', one), withKey('two', two)]);
+      expect(idsOf(await (await worker()).claim(9)), path).toBe(runs);
+    }
+  });
+
+  test('one call sorts few long messages, also behind short ones', async () => {
+    const { send, lines } = await lab({ perKey: { key } });
+    const long = ['b1', 'b2', 'b3'].map((id) => call(id, `["${'x'.repeat(300_000)}"]`));
+    await send([...tenants('a1 a2'), ...long]);
+    expect(await lines.tend('jobs', 0)).toMatchObject({ parked: 3, unsorted: 2 });
+  });
+
   test('an early message goes to the schedule without a worker', async () => {
     const { send, tend, client } = await lab({ perKey: { key } });
     await send([

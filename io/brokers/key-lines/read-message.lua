@@ -50,28 +50,45 @@ end
 
 local function tableIn(value) return type(value) == 'table' and value or {} end
 
+-- Whether `decodeExactly`, which takes several times as long, may read this value differently.
+local function isDoubtful(value)
+  if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
+  for _, each in pairs(value) do
+    if isDoubtful(each) then return true end
+  end
+  return next(value) == nil
+end
+
 -- Raises an error if the arguments cannot be read.
-local function argumentsOf(message)
-  if message.arguments then return message.arguments end
+local function argumentsOf(message, decode)
+  if message[decode] then return message[decode] end
   local envelope = message.envelope
   assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
   assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
-  local body = decodeExactly(tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body)
-  message.arguments = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
-  return message.arguments
+  message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
+  local body = decode(message.body)
+  message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
+  return message[decode]
+end
+
+local function allArgumentsOf(message)
+  local all = argumentsOf(message, cjson.decode)
+  local isExact = not (next(all.args) and isDoubtful(all.args) or next(all.kwargs) and isDoubtful(all.kwargs))
+  return isExact and all or argumentsOf(message, decodeExactly)
 end
 
 -- Nil if the message has nothing there. Raises an error if that cannot be known.
-local function valueAt(message, path)
+local function valueAt(message, path, isExact)
   local value = message.task
-  if path[1] == 'headers' then value = tableIn(decodeExactly(message.text).headers) end
-  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message)[path[1]] end
+  if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
+  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message, isExact and decodeExactly or cjson.decode)[path[1]] end
   for at = 2, #path do
     local step, within = path[at], tableIn(value)
     value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
     -- A large value is somewhere else.
-    assert(not tableIn(value)['MARK_KEY'])
+    assert(type(value) ~= 'table' or not value['MARK_KEY'])
   end
+  if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
   if value ~= cjson.null then return value end
 end
 
@@ -89,7 +106,7 @@ end
 -- The name that equal calls share. Nil if the message is equal to no other.
 local function callOf(message, key, path)
   if key == UNREADABLE then return end
-  local isRead, value = pcall(path and valueAt or argumentsOf, message, path)
+  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
   if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
 end
 
@@ -122,7 +139,7 @@ local function readMessage(text)
   return {
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
-    attempt = id and id .. '.' .. retries or '',
+    attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
     isRetry = retries > 0 or isLaterAttempt(headers),
   }
 end

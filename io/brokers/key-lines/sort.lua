@@ -1,7 +1,7 @@
 -- The part of `open-lines.lua` that moves messages from the lists of a queue into its lines, and back.
 
 -- One call moves so many messages at most, and stops after about so many bytes.
-local PORTION, PORTION_BYTES = 200, 1024 * 1024
+local PORTION, PORTION_BYTES = 200, 256 * 1024
 
 local sorting, schedule
 local function openSchedule()
@@ -56,13 +56,15 @@ end
 local function sortList(list, from, length)
   local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
   while left > 0 and bytes > 0 do
-    local part, longest = call('LRANGE', list, -math.min(page, left), -1), 1
-    for at = #part, 1, -1 do
-      isBack = lines.admit(part[at], from)
-      bytes, longest = bytes - #part[at], math.max(longest, #part[at])
+    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
+    -- Long messages may follow short ones.
+    while count < #part and bytes > 0 do
+      local text = part[#part - count]
+      isBack = lines.admit(text, from)
+      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
     end
-    call('LTRIM', list, 0, -#part - 1)
-    left, length, page = #part > 0 and left - #part or 0, length - #part, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
+    call('LTRIM', list, 0, -count - 1)
+    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
   end
   return length, length > 0 and isBack
 end
