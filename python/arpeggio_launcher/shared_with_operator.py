@@ -954,24 +954,38 @@ local function canonical(value)
   return '{' .. table.concat(parts, ',') .. '}'
 end
 local function tableIn(value) return type(value) == 'table' and value or {} end
-local function argumentsOf(message)
-  if message.arguments then return message.arguments end
+local function isDoubtful(value)
+  if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
+  for _, each in pairs(value) do
+    if isDoubtful(each) then return true end
+  end
+  return next(value) == nil
+end
+local function argumentsOf(message, decode)
+  if message[decode] then return message[decode] end
   local envelope = message.envelope
   assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
   assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
-  local body = decodeExactly(tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body)
-  message.arguments = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
-  return message.arguments
+  message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
+  local body = decode(message.body)
+  message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
+  return message[decode]
 end
-local function valueAt(message, path)
+local function allArgumentsOf(message)
+  local all = argumentsOf(message, cjson.decode)
+  local isExact = not (next(all.args) and isDoubtful(all.args) or next(all.kwargs) and isDoubtful(all.kwargs))
+  return isExact and all or argumentsOf(message, decodeExactly)
+end
+local function valueAt(message, path, isExact)
   local value = message.task
-  if path[1] == 'headers' then value = tableIn(decodeExactly(message.text).headers) end
-  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message)[path[1]] end
+  if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
+  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message, isExact and decodeExactly or cjson.decode)[path[1]] end
   for at = 2, #path do
     local step, within = path[at], tableIn(value)
     value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
-    assert(not tableIn(value)['arpeggio.dev/mark'])
+    assert(type(value) ~= 'table' or not value['arpeggio.dev/mark'])
   end
+  if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
   if value ~= cjson.null then return value end
 end
 local function keyOf(message, path)
@@ -985,7 +999,7 @@ local function keyOf(message, path)
 end
 local function callOf(message, key, path)
   if key == UNREADABLE then return end
-  local isRead, value = pcall(path and valueAt or argumentsOf, message, path)
+  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
   if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
 end
 local function etaOf(headers)
@@ -1011,15 +1025,28 @@ local function readMessage(text)
   return {
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
-    attempt = id and id .. '.' .. retries or '',
+    attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
     isRetry = retries > 0 or isLaterAttempt(headers),
   }
 end
+local function findField(text, name, pattern)
+  local at = 0
+  while true do
+    at = select(2, string.find(text, name .. '"', at + 1, true))
+    if not at then return end
+    local from, to = string.match(text, '^%s*:%s*()' .. pattern .. '()', at + 1)
+    if from and string.byte(text, at - #name - 1) == 34 then return from, to end
+  end
+end
+local function withField(text, name, json)
+  local from, to = findField(text, name, '"[^"\\]*"')
+  return from and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+end
 local function withHeader(text, name, value)
-  local from, to = string.find(text, '"' .. name .. '":%s*"[^"\\]*"')
-  if from then return string.sub(text, 1, from + #name + 2) .. cjson.encode(value) .. string.sub(text, to + 1) end
-  local _, at = string.find(text, '"headers"%s*:%s*{')
-  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. cjson.encode(value) .. ',' .. string.sub(text, at + 1) or text
+  local json = cjson.encode(value)
+  local replaced = withField(text, name, json)
+  local at = not replaced and findField(text, 'headers', '{')
+  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
 end
 local CHECK_MS, CHECKED_WORKERS = 200, 20
 local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
@@ -1252,6 +1279,10 @@ local function addEnded(set, outcome)
   call('HSET', outcomes, set.merged, outcome)
   call('RPUSH', ended, set.merged)
 end
+local function withoutExpiry(text)
+  local changed = withField(text, 'expires', 'null')
+  return changed and withoutExpiry(changed) or text
+end
 local function nextMerged()
   while true do
     local number = call('LINDEX', ended, '0')
@@ -1261,7 +1292,7 @@ local function nextMerged()
     local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
     if entry then
       local outcome, text = call('HGET', outcomes, number) or '', entry.text
-      if outcome ~= '' then text = withHeader(string.gsub(text, '"expires":%s*"[^"]*"', '"expires":null'), 'arpeggio_merged', outcome) end
+      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'arpeggio_merged', outcome) end
       return entry, text, function()
         call('ZREM', set, mark)
         forget(entry)
@@ -1289,7 +1320,7 @@ function lines.endSurvivor(name, id, outcome)
   settleGroup(name, group)
   return false
 end
-local PORTION, PORTION_BYTES = 200, 1024 * 1024
+local PORTION, PORTION_BYTES = 200, 256 * 1024
 local sorting, schedule
 local function openSchedule()
 local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
@@ -1353,7 +1384,7 @@ end
 local function isRevoked(id)
   return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
 end
-  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named}
+  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
 end
 local function isScheduled(message, list)
   local eta = message.id and etaOf(message.headers)
@@ -1361,7 +1392,7 @@ local function isScheduled(message, list)
   schedule = schedule or openSchedule()
   if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
   local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
-  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - now, message.text)
+  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
   return true
 end
 function lines.admit(text, from)
@@ -1395,13 +1426,14 @@ end
 local function sortList(list, from, length)
   local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
   while left > 0 and bytes > 0 do
-    local part, longest = call('LRANGE', list, -math.min(page, left), -1), 1
-    for at = #part, 1, -1 do
-      isBack = lines.admit(part[at], from)
-      bytes, longest = bytes - #part[at], math.max(longest, #part[at])
+    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
+    while count < #part and bytes > 0 do
+      local text = part[#part - count]
+      isBack = lines.admit(text, from)
+      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
     end
-    call('LTRIM', list, 0, -#part - 1)
-    left, length, page = #part > 0 and left - #part or 0, length - #part, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
+    call('LTRIM', list, 0, -count - 1)
+    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
   end
   return length, length > 0 and isBack
 end
@@ -1947,11 +1979,24 @@ local function readMessage(text)
     isRetry = retries > 0 or isLaterAttempt(headers),
   }
 end
+local function findField(text, name, pattern)
+  local at = 0
+  while true do
+    at = select(2, string.find(text, name .. '"', at + 1, true))
+    if not at then return end
+    local from, to = string.match(text, '^%s*:%s*()' .. pattern .. '()', at + 1)
+    if from and string.byte(text, at - #name - 1) == 34 then return from, to end
+  end
+end
+local function withField(text, name, json)
+  local from, to = findField(text, name, '"[^"\\]*"')
+  return from and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+end
 local function withHeader(text, name, value)
-  local from, to = string.find(text, '"' .. name .. '":%s*"[^"\\]*"')
-  if from then return string.sub(text, 1, from + #name + 2) .. cjson.encode(value) .. string.sub(text, to + 1) end
-  local _, at = string.find(text, '"headers"%s*:%s*{')
-  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. cjson.encode(value) .. ',' .. string.sub(text, at + 1) or text
+  local json = cjson.encode(value)
+  local replaced = withField(text, name, json)
+  local at = not replaced and findField(text, 'headers', '{')
+  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
 end
 local CHECK_MS, CHECKED_WORKERS = 200, 20
 local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
@@ -2184,6 +2229,10 @@ local function addEnded(set, outcome)
   call('HSET', outcomes, set.merged, outcome)
   call('RPUSH', ended, set.merged)
 end
+local function withoutExpiry(text)
+  local changed = withField(text, 'expires', 'null')
+  return changed and withoutExpiry(changed) or text
+end
 local function nextMerged()
   while true do
     local number = call('LINDEX', ended, '0')
@@ -2193,7 +2242,7 @@ local function nextMerged()
     local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
     if entry then
       local outcome, text = call('HGET', outcomes, number) or '', entry.text
-      if outcome ~= '' then text = withHeader(string.gsub(text, '"expires":%s*"[^"]*"', '"expires":null'), 'arpeggio_merged', outcome) end
+      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'arpeggio_merged', outcome) end
       return entry, text, function()
         call('ZREM', set, mark)
         forget(entry)
@@ -2285,7 +2334,7 @@ end
 local function isRevoked(id)
   return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
 end
-  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named}
+  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
 end
 local function isScheduled(message, list)
   local eta = message.id and etaOf(message.headers)
@@ -2293,7 +2342,7 @@ local function isScheduled(message, list)
   schedule = schedule or openSchedule()
   if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
   local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
-  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - now, message.text)
+  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
   return true
 end
 function lines.admit(text, from)
@@ -3004,11 +3053,24 @@ local function readMessage(text)
     isRetry = retries > 0 or isLaterAttempt(headers),
   }
 end
+local function findField(text, name, pattern)
+  local at = 0
+  while true do
+    at = select(2, string.find(text, name .. '"', at + 1, true))
+    if not at then return end
+    local from, to = string.match(text, '^%s*:%s*()' .. pattern .. '()', at + 1)
+    if from and string.byte(text, at - #name - 1) == 34 then return from, to end
+  end
+end
+local function withField(text, name, json)
+  local from, to = findField(text, name, '"[^"\\]*"')
+  return from and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+end
 local function withHeader(text, name, value)
-  local from, to = string.find(text, '"' .. name .. '":%s*"[^"\\]*"')
-  if from then return string.sub(text, 1, from + #name + 2) .. cjson.encode(value) .. string.sub(text, to + 1) end
-  local _, at = string.find(text, '"headers"%s*:%s*{')
-  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. cjson.encode(value) .. ',' .. string.sub(text, at + 1) or text
+  local json = cjson.encode(value)
+  local replaced = withField(text, name, json)
+  local at = not replaced and findField(text, 'headers', '{')
+  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
 end
 local CHECK_MS, CHECKED_WORKERS = 200, 20
 local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
@@ -3241,6 +3303,10 @@ local function addEnded(set, outcome)
   call('HSET', outcomes, set.merged, outcome)
   call('RPUSH', ended, set.merged)
 end
+local function withoutExpiry(text)
+  local changed = withField(text, 'expires', 'null')
+  return changed and withoutExpiry(changed) or text
+end
 local function nextMerged()
   while true do
     local number = call('LINDEX', ended, '0')
@@ -3250,7 +3316,7 @@ local function nextMerged()
     local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
     if entry then
       local outcome, text = call('HGET', outcomes, number) or '', entry.text
-      if outcome ~= '' then text = withHeader(string.gsub(text, '"expires":%s*"[^"]*"', '"expires":null'), 'arpeggio_merged', outcome) end
+      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'arpeggio_merged', outcome) end
       return entry, text, function()
         call('ZREM', set, mark)
         forget(entry)
@@ -3342,7 +3408,7 @@ end
 local function isRevoked(id)
   return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
 end
-  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named}
+  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
 end
 local function isScheduled(message, list)
   local eta = message.id and etaOf(message.headers)
@@ -3350,7 +3416,7 @@ local function isScheduled(message, list)
   schedule = schedule or openSchedule()
   if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
   local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
-  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - now, message.text)
+  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
   return true
 end
 function lines.admit(text, from)

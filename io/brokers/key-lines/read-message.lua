@@ -144,10 +144,28 @@ local function readMessage(text)
   }
 end
 
+-- Finds the first field of this name whose value begins like the pattern. Returns the place of that value, and the place
+-- after the pattern. A search by a pattern alone would try it at each byte of the text, which is far slower.
+local function findField(text, name, pattern)
+  local at = 0
+  while true do
+    at = select(2, string.find(text, name .. '"', at + 1, true))
+    if not at then return end
+    local from, to = string.match(text, '^%s*:%s*()' .. pattern .. '()', at + 1)
+    if from and string.byte(text, at - #name - 1) == 34 then return from, to end
+  end
+end
+
+-- Nil unless the field holds a text without quotes.
+local function withField(text, name, json)
+  local from, to = findField(text, name, '"[^"\\]*"')
+  return from and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+end
+
 -- Replaces the header if it holds a text without quotes, and otherwise adds it.
 local function withHeader(text, name, value)
-  local from, to = string.find(text, '"' .. name .. '":%s*"[^"\\]*"')
-  if from then return string.sub(text, 1, from + #name + 2) .. cjson.encode(value) .. string.sub(text, to + 1) end
-  local _, at = string.find(text, '"headers"%s*:%s*{')
-  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. cjson.encode(value) .. ',' .. string.sub(text, at + 1) or text
+  local json = cjson.encode(value)
+  local replaced = withField(text, name, json)
+  local at = not replaced and findField(text, 'headers', '{')
+  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
 end

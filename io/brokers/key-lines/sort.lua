@@ -6,7 +6,7 @@ local PORTION, PORTION_BYTES = 200, 256 * 1024
 local sorting, schedule
 local function openSchedule()
 --include ../redis/schedule-functions.lua
-  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named}
+  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
 end
 
 -- Puts a message with a future eta into the schedule, so that it needs no worker and no turn of its key for that.
@@ -17,7 +17,7 @@ local function isScheduled(message, list)
   if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
   -- Only RabbitMQ delivers copies.
   local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
-  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - now, message.text)
+  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
   return true
 end
 

@@ -154,6 +154,11 @@ local function addEnded(set, outcome)
   call('RPUSH', ended, set.merged)
 end
 
+local function withoutExpiry(text)
+  local changed = withField(text, 'expires', 'null')
+  return changed and withoutExpiry(changed) or text
+end
+
 -- The next merged message whose outcome is known, with that in its text, and a function that removes it.
 local function nextMerged()
   while true do
@@ -166,7 +171,7 @@ local function nextMerged()
     if entry then
       local outcome, text = call('HGET', outcomes, number) or '', entry.text
       -- The call was made in time, however long its survivor took.
-      if outcome ~= '' then text = withHeader(string.gsub(text, '"expires":%s*"[^"]*"', '"expires":null'), 'MERGED_HEADER', outcome) end
+      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'MERGED_HEADER', outcome) end
       return entry, text, function()
         call('ZREM', set, mark)
         forget(entry)
