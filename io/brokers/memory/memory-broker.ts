@@ -35,11 +35,11 @@ export class MemoryBroker implements Broker {
   /** With the default clock, which stands still, nothing expires. */
   constructor(nowMs = () => 0) {
     this.#nowMs = nowMs;
-    this.traffic = new MemoryTraffic(nowMs, (queue) => this.#countHeld(queue));
+    this.traffic = new MemoryTraffic(nowMs, (queue) => this.countHeld(queue));
   }
 
   publish(publications: readonly Publication[]): Promise<void> {
-    for (const { queue, priority, text } of publications) this.#list(queueKey(queue, priority)).unshift(text);
+    for (const { queue, priority, text } of publications) this.list(queueKey(queue, priority)).unshift(text);
     this.#ring();
     return Promise.resolve();
   }
@@ -49,7 +49,7 @@ export class MemoryBroker implements Broker {
   }
 
   count(queue: string): number {
-    return queueKeys(queue).reduce((sum, key) => sum + this.#list(key).length, 0);
+    return queueKeys(queue).reduce((sum, key) => sum + this.list(key).length, 0);
   }
 
   /** The tags of all claimed messages, as the key `unacked` has them in Redis. */
@@ -59,7 +59,7 @@ export class MemoryBroker implements Broker {
 
   find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const texts = [
-      ...queueKeys(queue).flatMap((key) => this.#list(key)),
+      ...queueKeys(queue).flatMap((key) => this.list(key)),
       ...[...this.#held.values()].map(({ text }) => text),
     ];
     return Promise.resolve(new Set(texts.flatMap((text) => messageId(text) ?? []).filter((id) => ids.has(id))));
@@ -68,7 +68,7 @@ export class MemoryBroker implements Broker {
   withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const withdrawn = new Set<string>();
     for (const key of queueKeys(queue)) {
-      const left = this.#list(key).filter((text) => {
+      const left = this.list(key).filter((text) => {
         const id = messageId(text);
         if (id === undefined || !ids.has(id)) return true;
         withdrawn.add(id);
@@ -128,7 +128,7 @@ export class MemoryBroker implements Broker {
     this.#held.delete(tag);
     if (marked === undefined)
       this.dead.push({ queue, reason: 'NotJson', message: 'the message is no JSON object', text });
-    else this.#list(queueKey(queue, messagePriority(marked))).push(marked);
+    else this.list(queueKey(queue, messagePriority(marked))).push(marked);
   }
 
   /** The claimed messages whose tags begin with `head`. */
@@ -176,26 +176,35 @@ export class MemoryBroker implements Broker {
     return n;
   }
 
-  #countHeld(queue: string): number {
+  /** The claimed messages that count for `maxInFlight` of a queue. */
+  countHeld(queue: string): number {
     return [...this.#held.values()].filter((each) => each.queue === queue).length;
   }
 
   /** The next message of a list, which stays there. */
   front(list: string): string | undefined {
-    return this.#list(list).at(-1);
+    return this.list(list).at(-1);
   }
 
   /** Takes the next message of a list, or the next one that `isWanted` accepts. */
   take(list: string, delivery: Omit<Delivery, 'text'>, isWanted = (_text: string) => true): Delivery | undefined {
-    const texts = this.#list(list);
+    const texts = this.list(list);
     const at = texts.findLastIndex(isWanted);
     const text = texts[at];
     if (text === undefined) return undefined;
     texts.splice(at, 1);
-    const isWithdrawn = this.#revoked.size > 0 && this.#revoked.has(messageId(text) ?? '');
-    const taken = { ...delivery, text, ...(isWithdrawn ? { isWithdrawn } : {}) };
+    return this.hold({ ...delivery, text });
+  }
+
+  protected hold(delivery: Delivery): Delivery {
+    const isWithdrawn = this.#revoked.size > 0 && this.#revoked.has(messageId(delivery.text) ?? '');
+    const taken = isWithdrawn ? { ...delivery, isWithdrawn } : delivery;
     this.#held.set(taken.tag, taken);
     return taken;
+  }
+
+  protected isHeld(tag: string): boolean {
+    return this.#held.has(tag);
   }
 
   release(tag: string): void {
@@ -206,7 +215,7 @@ export class MemoryBroker implements Broker {
 
   handBack({ tag, queue, text }: Delivery): void {
     if (!this.#held.delete(tag)) return;
-    this.#list(queueKey(queue, messagePriority(text))).push(text);
+    this.list(queueKey(queue, messagePriority(text))).push(text);
     this.#ring();
   }
 
@@ -222,7 +231,7 @@ export class MemoryBroker implements Broker {
     return () => this.#obeying.delete(worker);
   }
 
-  #list(name: string): string[] {
+  protected list(name: string): string[] {
     const list = this.#lists.get(name) ?? [];
     this.#lists.set(name, list);
     return list;

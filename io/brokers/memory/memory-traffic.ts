@@ -19,6 +19,10 @@ export class MemoryTraffic {
     return this.#rules.size > 0;
   }
 
+  rulesOf(queue: string): TrafficRules | undefined {
+    return this.#rules.get(queue);
+  }
+
   setRules(rules: ReadonlyMap<string, TrafficRules | undefined>): void {
     for (const [queue, each] of rules) {
       if (each === undefined) this.#rules.delete(queue);

@@ -1,0 +1,91 @@
+import { queueKeys } from '#core/celery/queue-key.ts';
+import type { Delivery } from '#io/brokers/broker.ts';
+import { tagHead } from '#io/brokers/delivery-tag.ts';
+import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
+import { claimMessages, type ClaimRequest } from '#io/brokers/memory/memory-claim.ts';
+import { MemoryLines } from './memory-lines.ts';
+
+/** The product's broker in memory, with the lines that Redis has for queues with `perKey` or `unique`. */
+export class LinedBroker extends MemoryBroker {
+  /** By queue. */
+  readonly lines = new Map<string, MemoryLines>();
+  readonly #nowMs: () => number;
+  /** The limits of a queue do not count these. */
+  readonly #mergedTags = new Set<string>();
+
+  constructor(nowMs: () => number) {
+    super(nowMs);
+    this.#nowMs = nowMs;
+  }
+
+  override count(queue: string): number {
+    return super.count(queue) + (this.lines.get(queue)?.entries.size ?? 0);
+  }
+
+  /** The messages that wait, in the lists or parked. */
+  textsOf(queue: string): readonly string[] {
+    const parked = [...(this.lines.get(queue)?.entries.values() ?? [])].map(({ text }) => text);
+    return [...queueKeys(queue).flatMap((name) => this.list(name)), ...parked];
+  }
+
+  override async find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
+    const parked = [...ids].filter((id) => this.lines.get(queue)?.entries.has(id));
+    return new Set([...(await super.find(queue, ids)), ...parked]);
+  }
+
+  override async withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
+    const parked = [...ids].filter((id) => this.lines.get(queue)?.remove(id) !== undefined);
+    return new Set([...(await super.withdraw(queue, ids)), ...parked]);
+  }
+
+  /** Undefined if the queue has no rules by key. Its parked messages are in its lists again then. */
+  tend(queue: string, worker?: string): MemoryLines | undefined {
+    const rules = () => this.traffic.rulesOf(queue)?.byKey;
+    const [list, isHeld] = [(name: string) => this.list(name), (tag: string) => this.isHeld(tag)];
+    const lines = this.lines.get(queue) ?? new MemoryLines({ queue, rules, list, isHeld, nowMs: this.#nowMs });
+    lines.tend(worker);
+    if (rules() === undefined) this.lines.delete(queue);
+    else this.lines.set(queue, lines);
+    return this.lines.get(queue);
+  }
+
+  /** As `end-unique.lua`. */
+  endSurvivor(header: string, id: string, outcome: string | undefined): void {
+    const [name = '', queue = ''] = header.split(' ');
+    this.lines.get(queue)?.calls.endSurvivor(name, id, outcome);
+  }
+
+  /** As `take.lua`. A worker whose queue has rules by key must have no other queue, and no tasks. */
+  claim(request: ClaimRequest): readonly Delivery[] {
+    const [queue = ''] = request.queues;
+    const rules = this.traffic.rulesOf(queue);
+    if (rules?.byKey === undefined) return claimMessages(this, request);
+    const lines = this.tend(queue, request.incarnation)!;
+    // The script does not look into lines in which nothing has a seat or an outcome.
+    const isEmpty = lines.calls.ended.size === 0 && lines.turns.nextSeat() === undefined;
+    return rules.isPaused === true || isEmpty ? [] : this.#claimFrom(lines, queue, request);
+  }
+
+  #claimFrom(lines: MemoryLines, queue: string, { incarnation, most, firstTag }: ClaimRequest): readonly Delivery[] {
+    const deliveries: Delivery[] = [];
+    const atOnceWith = (text = ''): number => this.deaths.suspicionOf(text)?.atOnce ?? Infinity;
+    const mayRun = (text: string): boolean => deliveries.length < atOnceWith(text);
+    let room = Math.min(most, this.traffic.mayStart(queue) ? atOnceWith(lines.turns.nextEntry?.text) : Infinity);
+    while (deliveries.length < room) {
+      const tag = `${tagHead(incarnation)}${queue}:${firstTag + deliveries.length}`;
+      const taken = lines.take({ worker: incarnation, tag, mayStart: this.traffic.mayStart(queue), mayRun });
+      if (taken === undefined) break;
+      if (taken.isMerged) this.#mergedTags.add(tag);
+      else this.traffic.noteStart(queue);
+      const [delivery, suspicion] = [this.hold({ tag, queue, text: taken.text }), this.deaths.suspicionOf(taken.text)];
+      deliveries.push({ ...delivery, isLined: true, ...(suspicion === undefined ? {} : { suspicion }) });
+      room = Math.min(room, atOnceWith(taken.text));
+    }
+    lines.finish();
+    return deliveries;
+  }
+
+  override countHeld(queue: string): number {
+    return this.heldUnder('').filter((each) => each.queue === queue && !this.#mergedTags.has(each.tag)).length;
+  }
+}

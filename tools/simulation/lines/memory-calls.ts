@@ -1,0 +1,178 @@
+import type { UniqueRule } from '#core/traffic/key-rules.ts';
+import { dueIn, RANK, type Entry, type LineSurroundings } from './line-state.ts';
+import type { MemoryTurns, Place } from './memory-turns.ts';
+import type { ReadMessage } from './read-message.ts';
+
+const awayMs = 5_000;
+
+interface Waiting {
+  entry: Entry;
+  score: number;
+  readonly sinceMs: number;
+  dueAtMs: number;
+  isLined: boolean;
+  readonly merged: Set<Entry>;
+}
+
+interface Running {
+  readonly id: string;
+  retries: number;
+  where: { readonly tag?: string; readonly entry?: Entry; readonly awayUntilMs?: number };
+  readonly merged: Set<Entry>;
+}
+
+interface Group {
+  readonly name: string;
+  keepsLast: boolean;
+  waiting?: Waiting | undefined;
+  running?: Running | undefined;
+}
+
+/** `unique.lua`, which explains the names. */
+export class MemoryCalls {
+  mergedEver = 0;
+  readonly #around: LineSurroundings;
+  readonly #turns: MemoryTurns;
+  readonly #groups = new Map<string, Group>();
+  readonly #timers = new Map<string, number>();
+  /** Merged messages and their outcomes, in the order in which workers get them. Empty: the message has it already. */
+  readonly ended = new Map<Entry, string>();
+
+  constructor(around: LineSurroundings, turns: MemoryTurns) {
+    [this.#around, this.#turns] = [around, turns];
+  }
+
+  get nextAtMs(): number {
+    return Math.min(...this.#timers.values());
+  }
+
+  isSurvivorBack(message: ReadMessage): boolean {
+    const survivor = this.#groupOf(message)?.running;
+    if (survivor?.id !== message.id || survivor.where.entry !== undefined) return false;
+    return message.retries > survivor.retries || !this.#around.isHeld(survivor.where.tag ?? '');
+  }
+
+  noteWhere(message: ReadMessage, where: Running['where']): void {
+    const group = this.#groupOf(message)!;
+    group.running!.where = where;
+    this.#settle(group);
+  }
+
+  admit(entry: Entry, { name, rule }: NonNullable<Entry['call']>): void {
+    const group = this.#groups.get(name) ?? { name, keepsLast: false };
+    const { waiting, running } = group;
+    const survivor = waiting ?? running;
+    const joins = entry.isOld || (waiting === undefined && rule.keepsLast !== true);
+    if (survivor !== undefined && joins) this.#merge(survivor, entry);
+    else this.#wait(group, entry, rule);
+  }
+
+  /** Returns whether the message that a worker takes is a survivor. */
+  noteTaken(entry: Entry, tag: string): boolean {
+    const group = this.#groupOf(entry);
+    if (group?.waiting?.entry === entry) {
+      group.running = { id: entry.id, retries: 0, where: { entry }, merged: group.waiting.merged };
+      group.waiting = undefined;
+    }
+    if (group?.running?.where.entry !== entry) return false;
+    group.running.retries = entry.retries;
+    this.noteWhere(entry, { tag });
+    return true;
+  }
+
+  noteLeftWorker({ entry, tag }: Place): void {
+    if (this.#groupOf(entry)?.running?.where.tag !== tag) return;
+    this.noteWhere(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
+  }
+
+  /** For a message that leaves without a worker. */
+  leave(entry: Entry): void {
+    this.ended.delete(entry);
+    const group = this.#groupOf(entry);
+    if (group === undefined) return;
+    for (const survivor of [group.waiting, group.running]) survivor?.merged.delete(entry);
+    if (group.waiting?.entry === entry) this.lose(group, 'waiting');
+    else if (group.running?.where.entry === entry) this.lose(group, 'running');
+    this.#settle(group);
+  }
+
+  endTimers(): void {
+    for (const name of dueIn(this.#timers, this.#around.nowMs())) {
+      const group = this.#groups.get(name)!;
+      if (group.running?.where.awayUntilMs !== undefined) this.lose(group, 'running');
+      this.#settle(group);
+    }
+  }
+
+  /** Without an outcome a merged message runs in its place. */
+  endSurvivor(name: string, id: string, outcome: string | undefined): void {
+    const group = this.#groups.get(name);
+    if (group?.running?.id !== id) return;
+    if (outcome !== undefined) {
+      for (const entry of byArrival(group.running.merged)) this.ended.set(entry, outcome);
+      group.running.merged.clear();
+    }
+    this.lose(group, 'running');
+    this.#settle(group);
+  }
+
+  /** A survivor has gone. Its merged messages get another one. */
+  lose(group: Group, which: 'waiting' | 'running'): void {
+    const { merged } = group[which]!;
+    const sinceMs = this.#around.nowMs();
+    const dueAtMs = group.waiting?.dueAtMs ?? sinceMs;
+    group[which] = undefined;
+    for (const each of merged) group.waiting?.merged.add(each);
+    const heir = byArrival(merged).at(group.keepsLast ? -1 : 0);
+    if (group.waiting !== undefined || heir === undefined) return;
+    merged.delete(heir);
+    this.mergedEver -= 1;
+    group.waiting = { entry: heir, score: heir.score, sinceMs, dueAtMs, isLined: false, merged };
+  }
+
+  #wait(group: Group, entry: Entry, { keepsLast, debounceMs = 0, maxDelayMs = 0 }: UniqueRule): void {
+    const nowMs = this.#around.nowMs();
+    const { waiting } = group;
+    group.keepsLast = keepsLast === true;
+    if (waiting !== undefined) {
+      this.#turns.leaveLine(waiting.entry);
+      const [stays, goes] = group.keepsLast ? [entry, waiting.entry] : [waiting.entry, entry];
+      this.#merge(waiting, goes);
+      Object.assign(waiting, { entry: stays, isLined: false, score: Math.min(waiting.score, entry.score) });
+    }
+    group.waiting ??= { entry, score: entry.score, sinceMs: nowMs, dueAtMs: 0, isLined: false, merged: new Set() };
+    group.waiting.dueAtMs = Math.min(nowMs + debounceMs, group.waiting.sinceMs + maxDelayMs);
+    this.#settle(group);
+  }
+
+  #merge({ merged }: Waiting | Running, entry: Entry): void {
+    merged.add(entry);
+    this.mergedEver += 1;
+  }
+
+  #groupOf({ call }: ReadMessage): Group | undefined {
+    return this.#groups.get(call?.name ?? '');
+  }
+
+  #settle(group: Group): void {
+    const { name, waiting, running } = group;
+    const atMs = running === undefined ? waiting && this.#lineUpIfDue(waiting) : running.where.awayUntilMs;
+    if (atMs === undefined) this.#timers.delete(name);
+    else this.#timers.set(name, atMs);
+    if (waiting === undefined && running === undefined) this.#groups.delete(name);
+    else this.#groups.set(name, group);
+  }
+
+  /** Returns until when it still has to wait. */
+  #lineUpIfDue(waiting: Waiting): number | undefined {
+    if (waiting.isLined) return undefined;
+    if (waiting.dueAtMs > this.#around.nowMs()) return waiting.dueAtMs;
+    this.#turns.lineUp(waiting.entry, waiting.score);
+    waiting.isLined = true;
+    return undefined;
+  }
+}
+
+function byArrival(entries: ReadonlySet<Entry>): readonly Entry[] {
+  return [...entries].sort((one, other) => (one.score % RANK) - (other.score % RANK) || (one.mark < other.mark ? -1 : 1));
+}

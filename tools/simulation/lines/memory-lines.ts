@@ -1,0 +1,144 @@
+import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
+import type { KeyRules } from '#core/traffic/key-rules.ts';
+import type { LinesReading } from '#io/brokers/key-lines/key-lines.ts';
+import { inOrder, RANK, type Entry, type LineSurroundings } from './line-state.ts';
+import { MemoryCalls } from './memory-calls.ts';
+import { MemoryTurns, type Place } from './memory-turns.ts';
+import { readMessage, withHeader } from './read-message.ts';
+
+const mergedFirstMs = 1_000;
+
+export interface LinesOptions extends LineSurroundings {
+  readonly queue: string;
+  /** The next message to take is the last. */
+  readonly list: (name: string) => string[];
+}
+
+/** A worker that asks for one message. */
+export interface Taker extends Pick<Place, 'worker' | 'tag'> {
+  /** Whether the limits of the whole queue let a task begin. */
+  readonly mayStart: boolean;
+  readonly mayRun: (text: string) => boolean;
+}
+
+/**
+ * `open-lines.lua` for one queue, without a schedule and without portions. `test/conformance/key-lines-twin.test.ts`
+ * compares the two.
+ */
+export class MemoryLines {
+  readonly turns: MemoryTurns;
+  readonly calls: MemoryCalls;
+  /** By mark. */
+  readonly entries = new Map<string, Entry>();
+  readonly #options: LinesOptions;
+  #sorting = '';
+  #mergedSinceMs = 0;
+  #refusesMerged = false;
+
+  constructor(options: LinesOptions) {
+    this.#options = options;
+    this.turns = new MemoryTurns(options);
+    this.calls = new MemoryCalls(options, this.turns);
+  }
+
+  /** Sorts the lists, frees places and ends waits. Without rules by key it returns all messages to their lists. */
+  tend(worker?: string): void {
+    const { queue, list } = this.#options;
+    const rules = this.#options.rules();
+    const sorting = rules === undefined ? '' : JSON.stringify([rules.key, rules.unique]);
+    if (sorting !== this.#sorting) this.#returnAll();
+    this.#sorting = sorting;
+    if (rules === undefined) return;
+    for (const rank of prioritySteps) {
+      const name = queueKey(queue, rank);
+      for (const text of list(name).splice(0).reverse()) this.admit(text, { list: name, rank }, rules);
+    }
+    this.turns.freePlaces(worker, (place) => this.calls.noteLeftWorker(place));
+    this.turns.seatDue();
+    this.calls.endTimers();
+  }
+
+  admit(text: string, { list, rank }: { readonly list: string; readonly rank: number }, rules: KeyRules): void {
+    const message = readMessage(text, rules);
+    const isSurvivor = this.calls.isSurvivorBack(message);
+    const before = this.turns.scoreIfBack(message);
+    const score = before ?? rank * RANK + this.turns.nextNumber();
+    const mark = this.entries.has(message.id) ? `${message.id}\n${this.turns.nextNumber()}` : message.id;
+    const entry = { ...message, text, list, score, mark };
+    this.entries.set(mark, entry);
+    if (entry.hasOutcome) this.calls.ended.set(entry, '');
+    else if (entry.call !== undefined && !isSurvivor) this.calls.admit(entry, entry.call);
+    else {
+      this.turns.lineUp(entry, score, before !== undefined);
+      if (isSurvivor) this.calls.noteWhere(entry, { entry });
+    }
+  }
+
+  /** Call `finish` after the last. */
+  take(taker: Taker): { readonly text: string; readonly isMerged: boolean } | undefined {
+    const mergedMs = this.#options.nowMs() - this.#mergedSinceMs;
+    const keysGoFirst = mergedMs > mergedFirstMs && mergedMs <= 2 * mergedFirstMs;
+    return (keysGoFirst ? this.#takeTurn(taker) : undefined) ?? this.#takeMerged(taker) ?? this.#takeTurn(taker);
+  }
+
+  finish(): void {
+    this.turns.finish();
+    this.#refusesMerged = false;
+  }
+
+  remove(mark: string): string | undefined {
+    const entry = this.entries.get(mark);
+    if (entry === undefined) return undefined;
+    this.turns.leaveLine(entry);
+    this.calls.leave(entry);
+    this.entries.delete(mark);
+    this.turns.unseatIfEmpty(entry.key);
+    return entry.text;
+  }
+
+  reading(withinMs: number): Pick<LinesReading, 'parked' | 'startable' | 'merged' | 'nextInMs'> {
+    const nextInMs = Math.max(0, Math.min(this.turns.nextAtMs, this.calls.nextAtMs) - this.#options.nowMs());
+    return {
+      parked: this.entries.size,
+      startable: Math.min(1, this.calls.ended.size) + this.turns.startsWithin(withinMs),
+      merged: this.calls.mergedEver,
+      ...(nextInMs === Infinity ? {} : { nextInMs }),
+    };
+  }
+
+  #takeTurn(taker: Taker) {
+    const entry = taker.mayStart ? this.turns.takeTurn(taker, taker.mayRun) : undefined;
+    if (entry === undefined) return undefined;
+    this.entries.delete(entry.mark);
+    const header = `${entry.call?.name} ${this.#options.queue}`;
+    const isSurvivor = this.calls.noteTaken(entry, taker.tag);
+    return { text: isSurvivor ? withHeader(entry.text, uniqueHeader, header) : entry.text, isMerged: false };
+  }
+
+  #takeMerged({ mayRun }: Taker) {
+    const [first] = this.calls.ended;
+    this.#refusesMerged ||= first === undefined || !mayRun(first[0].text);
+    if (first === undefined || this.#refusesMerged) {
+      this.#mergedSinceMs = 0;
+      return undefined;
+    }
+    const nowMs = this.#options.nowMs();
+    if (nowMs - this.#mergedSinceMs > 2 * mergedFirstMs) this.#mergedSinceMs = nowMs;
+    return { text: this.#removeMerged(...first), isMerged: true };
+  }
+
+  #removeMerged(entry: Entry, outcome: string): string {
+    this.calls.ended.delete(entry);
+    this.entries.delete(entry.mark);
+    if (outcome === '') return entry.text;
+    return withHeader(entry.text.replace(/"expires":\s*"[^"]*"/, '"expires":null'), mergedHeader, outcome);
+  }
+
+  #returnAll(): void {
+    const { list } = this.#options;
+    for (const [entry, outcome] of this.calls.ended) list(entry.list).push(this.#removeMerged(entry, outcome));
+    for (const [mark] of inOrder([...this.entries].map(([each, { score }]) => [each, score])).toReversed())
+      list(this.entries.get(mark)!.list).push(this.remove(mark)!);
+  }
+}

@@ -1,0 +1,231 @@
+import { burstOf } from '#core/traffic/traffic-rules.ts';
+import { dueIn, inOrder, RANK, rankOf, type Entry, type LineSurroundings } from './line-state.ts';
+import { noKey } from './read-message.ts';
+
+const checkMs = 200;
+
+type Seats = Map<string, number>;
+
+interface Seat {
+  readonly seats: Seats;
+  readonly key: string;
+  readonly score: number;
+}
+
+/** A message at a worker, with the score that it had in its line. */
+export interface Place {
+  readonly entry: Entry;
+  readonly score: number;
+  readonly worker: string;
+  readonly tag: string;
+}
+
+const attemptOf = ({ id, retries }: Pick<Entry, 'id' | 'retries'>): string => `${id}.${retries}`;
+
+/** `turns.lua`, which explains the names. */
+export class MemoryTurns {
+  readonly #around: LineSurroundings;
+  readonly #lines = new Map<string, Map<Entry, number>>();
+  readonly #newcomers: Seats = new Map();
+  readonly #turns: Seats = new Map();
+  readonly #full: Seats = new Map();
+  readonly #later: Seats = new Map();
+  readonly #startedMs = new Map<string, number>();
+  readonly #places = new Set<Place>();
+  readonly #taken = new Map<string, Place>();
+  readonly #checkedMs = new Map<string, number>();
+  readonly #returners = new Set<string>();
+  #passed: Seat[] = [];
+  #limits = '';
+  #number = 0;
+  #roundEnd = 0;
+
+  constructor(around: LineSurroundings) {
+    this.#around = around;
+  }
+
+  get fullKeys(): number {
+    return this.#full.size;
+  }
+
+  get nextAtMs(): number {
+    return Math.min(...this.#later.values());
+  }
+
+  get nextEntry(): Entry | undefined {
+    const seat = this.nextSeat();
+    return seat && this.lineOf(seat.key)[0]?.[0];
+  }
+
+  nextNumber(): number {
+    return (this.#number += 1);
+  }
+
+  lineOf(key: string): readonly (readonly [Entry, number])[] {
+    const line = [...(this.#lines.get(key) ?? [])];
+    return line.sort(([one, first], [other, second]) => first - second || (one.mark < other.mark ? -1 : 1));
+  }
+
+  lineUp(entry: Entry, score: number, isBack = false): void {
+    const { key } = entry;
+    const first = this.lineOf(key)[0]?.[1] ?? Infinity;
+    this.#lines.set(key, (this.#lines.get(key) ?? new Map<Entry, number>()).set(entry, score));
+    if (isBack) {
+      this.#turns.delete(key);
+      lower(this.#newcomers, key, rankOf(Math.min(score, first)) * RANK);
+    } else if (rankOf(score) < rankOf(first))
+      this.#seat(this.#turns.has(key) ? this.#turns : this.#newcomers, key, score);
+  }
+
+  leaveLine(entry: Entry): void {
+    const line = this.#lines.get(entry.key);
+    if (line?.delete(entry) === true && line.size === 0) this.#lines.delete(entry.key);
+  }
+
+  unseatIfEmpty(key: string): void {
+    if (this.#lines.has(key)) return;
+    for (const seats of [this.#newcomers, this.#turns, this.#full, this.#later]) seats.delete(key);
+  }
+
+  /** The score of a message that comes back from a worker. */
+  scoreIfBack(message: Pick<Entry, 'id' | 'retries'>): number | undefined {
+    const place = this.#taken.get(attemptOf(message));
+    if (place === undefined || this.#around.isHeld(place.tag)) return undefined;
+    this.#returners.add(place.worker);
+    return place.score;
+  }
+
+  /** Frees the places whose messages have left their books, and calls `left` for each. */
+  freePlaces(asker: string | undefined, left: (place: Place) => void): void {
+    if (asker !== undefined) this.#returners.add(asker);
+    for (const worker of this.#returners) this.#checkPlaces(worker, left);
+    this.#returners.clear();
+    for (const worker of dueIn(this.#checkedMs, this.#around.nowMs() - checkMs)) this.#checkPlaces(worker, left);
+  }
+
+  seatDue(): void {
+    const { maxInFlight, everyMs } = this.#around.rules() ?? {};
+    const nowMs = this.#around.nowMs();
+    if (this.#limits !== `${maxInFlight} ${everyMs}`) {
+      for (const key of [...this.#later.keys(), ...this.#full.keys()]) this.#later.set(key, 0);
+      this.#full.clear();
+      this.#limits = `${maxInFlight} ${everyMs}`;
+    }
+    for (const key of dueIn(this.#later, nowMs)) {
+      this.#later.delete(key);
+      this.#seatAgain(key);
+    }
+    const forgottenMs = everyMs === undefined ? Infinity : nowMs - burstOf(everyMs) * everyMs;
+    for (const key of dueIn(this.#startedMs, forgottenMs)) this.#startedMs.delete(key);
+  }
+
+  /** Takes the first message of the next key out of its line, and gives it a place. Call `finish` after the last. */
+  takeTurn(taker: Pick<Place, 'worker' | 'tag'>, mayRun: (text: string) => boolean): Entry | undefined {
+    for (let seat = this.nextSeat(); seat !== undefined; seat = this.nextSeat()) {
+      seat.seats.delete(seat.key);
+      const [first, second] = this.lineOf(seat.key);
+      if (first === undefined || this.#isHeldBack(seat.key)) continue;
+      const [entry, score] = first;
+      if (!mayRun(entry.text)) {
+        this.#passed.push(seat);
+        continue;
+      }
+      if (seat.score % RANK > this.#roundEnd) this.#roundEnd = this.#number;
+      this.leaveLine(entry);
+      this.#noteStart({ ...taker, entry, score });
+      if (second !== undefined) this.#seat(this.#turns, seat.key, second[1]);
+      return entry;
+    }
+    return undefined;
+  }
+
+  finish(): void {
+    for (const { seats, key, score } of this.#passed) seats.set(key, score);
+    this.#passed = [];
+  }
+
+  startsWithin(withinMs: number): number {
+    const { maxInFlight, everyMs } = this.#around.rules() ?? {};
+    const lined = [...this.#lines.values()].reduce((sum, { size }) => sum + size, 0);
+    if (maxInFlight === undefined && everyMs === undefined) return lined;
+    const untilMs = this.#around.nowMs() + withinMs;
+    const seated = [...this.#newcomers.keys(), ...this.#turns.keys(), ...dueIn(this.#later, untilMs)];
+    const starts = [noKey, ...seated.filter((key) => key !== noKey)].map((key) => {
+      const byRate = key === noKey ? Infinity : Math.floor((untilMs - this.nextStartOf(key)) / (everyMs ?? 0)) + 1;
+      return Math.max(0, Math.min(this.#lines.get(key)?.size ?? 0, this.freePlacesOf(key), byRate));
+    });
+    return Math.min(
+      lined,
+      starts.reduce((sum, each) => sum + each),
+    );
+  }
+
+  freePlacesOf(key: string): number {
+    const most = key === noKey ? undefined : this.#around.rules()?.maxInFlight;
+    return (most ?? Infinity) - [...this.#places].filter(({ entry }) => entry.key === key).length;
+  }
+
+  nextStartOf(key: string): number {
+    const everyMs = key === noKey ? undefined : this.#around.rules()?.everyMs;
+    if (everyMs === undefined) return 0;
+    const earliestMs = this.#around.nowMs() - (burstOf(everyMs) - 1) * everyMs;
+    return Math.max((this.#startedMs.get(key) ?? 0) + everyMs, earliestMs);
+  }
+
+  nextSeat(): Seat | undefined {
+    const [fresh, old] = [firstSeat(this.#newcomers), firstSeat(this.#turns)];
+    if (fresh === undefined || old === undefined) return fresh ?? old;
+    const ahead = rankOf(fresh.score) - rankOf(old.score);
+    const onlyOldIsDue = fresh.score % RANK > this.#roundEnd && old.score % RANK <= this.#roundEnd;
+    return ahead > 0 || (ahead === 0 && onlyOldIsDue) ? old : fresh;
+  }
+
+  #isHeldBack(key: string): boolean {
+    const [isFull, startMs] = [this.freePlacesOf(key) <= 0, this.nextStartOf(key)];
+    const isEarly = startMs > this.#around.nowMs();
+    if (isFull) this.#full.set(key, 0);
+    else if (isEarly) this.#later.set(key, Math.ceil(startMs));
+    return isFull || isEarly;
+  }
+
+  #seat(seats: Seats, key: string, score: number): void {
+    if (!this.#isHeldBack(key)) lower(seats, key, rankOf(score) * RANK + this.nextNumber());
+  }
+
+  #seatAgain(key: string): void {
+    const [first] = this.lineOf(key);
+    if (first !== undefined && !this.#newcomers.has(key)) this.#seat(this.#turns, key, first[1]);
+  }
+
+  #noteStart(place: Place): void {
+    const { key } = place.entry;
+    this.#places.add(place);
+    this.#taken.set(attemptOf(place.entry), place);
+    if (this.nextStartOf(key) > 0) this.#startedMs.set(key, this.nextStartOf(key));
+    this.#checkedMs.set(place.worker, this.#around.nowMs());
+  }
+
+  #checkPlaces(worker: string, left: (place: Place) => void): void {
+    this.#checkedMs.delete(worker);
+    for (const place of [...this.#places].filter((each) => each.worker === worker)) {
+      if (this.#around.isHeld(place.tag)) {
+        this.#checkedMs.set(worker, this.#around.nowMs());
+        continue;
+      }
+      this.#places.delete(place);
+      this.#taken.delete(attemptOf(place.entry));
+      if (this.#around.rules()?.maxInFlight !== undefined && this.#full.delete(place.entry.key))
+        this.#seatAgain(place.entry.key);
+      left(place);
+    }
+  }
+}
+
+function lower(seats: Seats, key: string, score: number): void {
+  seats.set(key, Math.min(score, seats.get(key) ?? Infinity));
+}
+
+function firstSeat(seats: Seats): Seat | undefined {
+  const [first] = inOrder(seats);
+  return first && { seats, key: first[0], score: first[1] };
+}

@@ -1,0 +1,63 @@
+import { createHash } from 'node:crypto';
+import { parsePythonJson } from '#core/base/python-json.ts';
+import { decodeTaskId } from '#core/base/task-id.ts';
+import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import type { KeyPath, KeyRules, UniqueRule } from '#core/traffic/key-rules.ts';
+
+export const noKey = '';
+
+/** What `read-message.lua` finds in a message that it can read. */
+export interface ReadMessage {
+  readonly id: string;
+  readonly retries: number;
+  readonly key: string;
+  /** The name that equal calls share. Absent if the message is equal to no other. */
+  readonly call?: { readonly name: string; readonly rule: UniqueRule };
+  /** It has been at a worker, or repeats one that has. */
+  readonly isOld: boolean;
+  readonly hasOutcome: boolean;
+}
+
+interface Envelope {
+  readonly body: string;
+  readonly headers: { readonly id: string; readonly task: string; readonly retries: number };
+}
+
+export function readMessage(text: string, rules: KeyRules): ReadMessage {
+  const { body, headers } = JSON.parse(text) as Envelope;
+  const { id, task, retries } = headers;
+  const [args, kwargs] = parsePythonJson(atob(body)) as readonly unknown[];
+  const at = (path: KeyPath): unknown => valueAt({ task, headers, args, kwargs }, path);
+  const key = keyOf(rules.key && at(rules.key));
+  const rule = rules.unique[task];
+  const equal = rule?.key === undefined ? { args, kwargs } : at(rule.key);
+  const isOld = retries > 0 || uniqueHeader in headers || (decodeTaskId(id)?.attempt ?? 0) > 0;
+  const read = { id, retries, key, isOld, hasOutcome: mergedHeader in headers };
+  if (rule === undefined || equal === undefined) return read;
+  const name = createHash('sha1').update(JSON.stringify([task, key]) + canonical(equal));
+  return { ...read, call: { name: name.digest('hex'), rule } };
+}
+
+function keyOf(value: unknown): string {
+  return value === undefined ? noKey : `=${typeof value === 'string' ? value : canonical(value)}`;
+}
+
+function valueAt(within: unknown, [step, ...rest]: KeyPath): unknown {
+  if (step === undefined || within === null) return within ?? undefined;
+  if (Array.isArray(within)) return typeof step === 'number' ? valueAt(within.at(step), rest) : undefined;
+  return typeof within === 'object' ? valueAt((within as Record<string, unknown>)[step], rest) : undefined;
+}
+
+function canonical(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(canonical).join(',')}]`;
+  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+  const parts = Object.entries(value).map(([name, each]) => `${JSON.stringify(name)}:${canonical(each)}`);
+  return `{${parts.toSorted().join(',')}}`;
+}
+
+/** Sets a header whose value is a text. */
+export function withHeader(text: string, name: string, value: string): string {
+  const [header, old] = [`"${name}":${JSON.stringify(value)}`, new RegExp(String.raw`"${name}":\s*"[^"\\]*"`)];
+  if (old.test(text)) return text.replace(old, () => header);
+  return text.replace(/"headers"\s*:\s*\{/, (start) => `${start}${header},`);
+}
