@@ -1026,7 +1026,7 @@ local function readMessage(text)
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
     attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
-    isRetry = retries > 0 or isLaterAttempt(headers),
+    isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
   }
 end
 local function findField(text, name, pattern)
@@ -1117,10 +1117,13 @@ local function isHeld(book, tag)
   return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
 end
 local returners = {}
+local function checkSoon(worker)
+  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
+end
 local function scoreIfBack(attempt)
   local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
-  returners[worker] = true
+  checkSoon(worker)
   return tonumber(score)
 end
 local function checkPlaces(worker, left)
@@ -1142,8 +1145,8 @@ local function checkPlaces(worker, left)
   if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
 end
 local function freePlaces(left)
-  if lines.worker then returners[lines.worker] = true end
-  for worker in pairs(returners) do checkPlaces(worker, left) end
+  if lines.worker then checkSoon(lines.worker) end
+  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
   for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
     checkPlaces(worker, left)
   end
@@ -1462,6 +1465,7 @@ local function returnSome()
   ring(prefix .. 'arp:bell:' .. queue)
 end
 local function removeAll()
+  nextMerged()
   for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
   call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
   call('SREM', prefix .. 'arp:lined', queue)
@@ -1976,7 +1980,7 @@ local function readMessage(text)
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
     attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
-    isRetry = retries > 0 or isLaterAttempt(headers),
+    isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
   }
 end
 local function findField(text, name, pattern)
@@ -2067,10 +2071,13 @@ local function isHeld(book, tag)
   return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
 end
 local returners = {}
+local function checkSoon(worker)
+  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
+end
 local function scoreIfBack(attempt)
   local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
-  returners[worker] = true
+  checkSoon(worker)
   return tonumber(score)
 end
 local function checkPlaces(worker, left)
@@ -2092,8 +2099,8 @@ local function checkPlaces(worker, left)
   if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
 end
 local function freePlaces(left)
-  if lines.worker then returners[lines.worker] = true end
-  for worker in pairs(returners) do checkPlaces(worker, left) end
+  if lines.worker then checkSoon(lines.worker) end
+  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
   for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
     checkPlaces(worker, left)
   end
@@ -2412,6 +2419,7 @@ local function returnSome()
   ring(prefix .. 'arp:bell:' .. queue)
 end
 local function removeAll()
+  nextMerged()
   for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
   call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
   call('SREM', prefix .. 'arp:lined', queue)
@@ -3050,7 +3058,7 @@ local function readMessage(text)
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
     attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
-    isRetry = retries > 0 or isLaterAttempt(headers),
+    isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
   }
 end
 local function findField(text, name, pattern)
@@ -3141,10 +3149,13 @@ local function isHeld(book, tag)
   return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
 end
 local returners = {}
+local function checkSoon(worker)
+  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
+end
 local function scoreIfBack(attempt)
   local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
-  returners[worker] = true
+  checkSoon(worker)
   return tonumber(score)
 end
 local function checkPlaces(worker, left)
@@ -3166,8 +3177,8 @@ local function checkPlaces(worker, left)
   if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
 end
 local function freePlaces(left)
-  if lines.worker then returners[lines.worker] = true end
-  for worker in pairs(returners) do checkPlaces(worker, left) end
+  if lines.worker then checkSoon(lines.worker) end
+  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
   for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
     checkPlaces(worker, left)
   end
@@ -3486,6 +3497,7 @@ local function returnSome()
   ring(prefix .. 'arp:bell:' .. queue)
 end
 local function removeAll()
+  nextMerged()
   for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
   call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
   call('SREM', prefix .. 'arp:lined', queue)

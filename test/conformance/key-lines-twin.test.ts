@@ -14,8 +14,8 @@ const redis = redisOfFile();
 // Only small hashes keep the order of their fields, which decides between keys that get a place at the same moment.
 beforeAll(() => redis.client().config('SET', 'hash-max-ziplist-value', '1000'));
 
-/** `ARPEGGIO_SEQUENCES=2000` tries more after a change of the scripts. */
-const sequences = Number(process.env['ARPEGGIO_SEQUENCES'] ?? 60);
+/** `ARPEGGIO_SEQUENCES=1000` tries more after a change of the scripts. */
+const sequences = Number(process.env['ARPEGGIO_SEQUENCES'] ?? 100);
 const steps = 120;
 const workers = ['a.1', 'b.1', 'c.1'];
 
@@ -52,7 +52,8 @@ class Sequence {
 
   constructor(seed: number, twins: Twins) {
     [this.#chance, this.#twins] = [new Chance(seed, 'lines'), twins];
-    this.#ofQueue = this.#chance.pick([{}, {}, { maxInFlight: 3 }, { rateLimit: '10/s' }]);
+    // Below a larger `maxInFlight` of the queue the script counts ended tasks, and leaves some to the next call.
+    this.#ofQueue = this.#chance.pick([{}, {}, {}, { maxInFlight: 1 }, { rateLimit: '10/s' }]);
     this.#priorities = this.#chance.pick([[0], [0], [0, 3, 3]]);
     this.#rules = drawRules(this.#chance);
     this.#told.push(`sequence ${seed}`);

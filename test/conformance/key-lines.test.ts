@@ -162,6 +162,29 @@ describe('unique', () => {
     expect(idsOf(await one.claim(9))).toBe('v3');
   });
 
+  test('with Last, a survivor that comes back after its report does not replace a newer call', async () => {
+    const { send, worker, lines } = await lab({ unique: [{ task: 'work', key: 'args[0]', keep: 'Last' }] });
+    const one = await worker();
+    await send([call('v1', '[7, 1]')]);
+    const first = await one.claim(9);
+    await send([call('v2', '[7, 2]')]);
+    expect(idsOf(await one.claim(9))).toBe('');
+    await lines.endSurvivor({ header: headerOf(first[0], uniqueHeader), id: 'v1', outcome: () => '{}' });
+    await one.handBack(first);
+    expect(idsOf(await one.claim(9))).toBe('v2');
+  });
+
+  test('a merged call that is withdrawn after its survivor has ended leaves no key of Redis', async () => {
+    const { send, worker, lines, setRules, tend, client } = await lab({ unique: [{ task: 'work' }] });
+    await send([call('one'), call('two')]);
+    const [first] = await (await worker()).claim(9);
+    await lines.endSurvivor({ header: headerOf(first, uniqueHeader), id: 'one', outcome: () => '{}' });
+    await lines.withdraw('jobs', ['two']);
+    await setRules({});
+    await tend();
+    expect(await client.keys('arp:line*')).toEqual([]);
+  });
+
   test('a call waits for quiet, but not beyond maxDelay, and a withdrawn survivor has an heir', async () => {
     const { send, tend, lines, setRules, worker } = await lab({ unique: [{ task: 'work', debounce: '1h' }] });
     await send([call('one'), call('two'), call('three')]);

@@ -140,7 +140,7 @@ local function readMessage(text)
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
     attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
-    isRetry = retries > 0 or isLaterAttempt(headers),
+    isRetry = retries > 0 or type(headers['UNIQUE_HEADER']) == 'string' or isLaterAttempt(headers),
   }
 end
 

@@ -99,6 +99,8 @@ local function returnSome()
 end
 
 local function removeAll()
+  -- It removes the sets of messages that were withdrawn after their survivor had ended.
+  nextMerged()
   for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
   call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
   call('SREM', prefix .. 'LINED_QUEUES_KEY', queue)

@@ -108,11 +108,14 @@ end
 
 -- The workers whose places are to be checked in this call, because a message has come back from them.
 local returners = {}
+local function checkSoon(worker)
+  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
+end
 
 local function scoreIfBack(attempt)
   local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
-  returners[worker] = true
+  checkSoon(worker)
   return tonumber(score)
 end
 
@@ -137,8 +140,8 @@ local function checkPlaces(worker, left)
 end
 
 local function freePlaces(left)
-  if lines.worker then returners[lines.worker] = true end
-  for worker in pairs(returners) do checkPlaces(worker, left) end
+  if lines.worker then checkSoon(lines.worker) end
+  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
   for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
     checkPlaces(worker, left)
   end

@@ -78,7 +78,8 @@ local function noteWhere(name, group, where)
   settleGroup(name, group)
 end
 
--- A call whose entry is kept already survives or is merged. A retry is older than any survivor, so it replaces none.
+-- A call whose entry is kept already survives or is merged. A retry is older than any survivor, so it replaces none. Nor
+-- does a former survivor whose worker died after it had reported the end.
 local function admitCall(group, entry, unique, isRetry)
   if group and isRetry then return merge(group.waiting or group.running, entry.mark) end
   group = group or {key = entry.key}

@@ -70,6 +70,7 @@ export class MemoryConsumer implements Consumer {
     }
   }
 
+  /** This broker merges no calls. */
   endSurvivor(): Promise<void> {
     return Promise.resolve();
   }

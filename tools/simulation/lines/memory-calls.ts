@@ -174,5 +174,7 @@ export class MemoryCalls {
 }
 
 function byArrival(entries: ReadonlySet<Entry>): readonly Entry[] {
-  return [...entries].sort((one, other) => (one.score % RANK) - (other.score % RANK) || (one.mark < other.mark ? -1 : 1));
+  return [...entries].sort(
+    (one, other) => (one.score % RANK) - (other.score % RANK) || (one.mark < other.mark ? -1 : 1),
+  );
 }
