@@ -26,3 +26,23 @@ export function decodeBase64(encoded: string): string | undefined {
     return undefined;
   }
 }
+
+/** A call takes only so many arguments. */
+const BYTES_A_CALL = 8_192;
+
+export function encodeBytes(bytes: Uint8Array): string {
+  let binary = '';
+  for (let at = 0; at < bytes.length; at += BYTES_A_CALL)
+    binary += String.fromCharCode(...bytes.subarray(at, at + BYTES_A_CALL));
+  return btoa(binary);
+}
+
+/** Returns undefined for text that is not base64. */
+export function decodeBytes(encoded: string): Uint8Array | undefined {
+  try {
+    const binary = atob(encoded);
+    return new Uint8Array(binary.length).map((_each, at) => binary.charCodeAt(at));
+  } catch {
+    return undefined;
+  }
+}

@@ -11,7 +11,11 @@ export const uniqueHeader = 'arpeggio_unique';
  *
  * - `into`: the id of the survivor,
  * - `status`: `SUCCESS`, `FAILURE` or `IGNORED`,
- * - `result` and `traceback`, as in a result that Celery stores as JSON.
+ * - `result` and `traceback`, as in a result that Celery stores as JSON. The result is never a reference to a large value,
+ *   and is absent if JSON cannot hold it,
+ * - `binary` in place of `result`: the base64 of a value with bytes or arrays (`binary-value.ts`),
+ * - `storedState`, with `IGNORED`: the state that the task has set itself, to which `result` belongs,
+ * - `encoded` and `unencodable`, which only Celery workers read: the result in another serializer, or why there is none.
  */
 export const mergedHeader = 'arpeggio_merged';
 

@@ -79,6 +79,19 @@ export function markRequeued(raw: string): string | undefined {
 }
 
 /**
+ * Header of a message that has waited by key, and that a worker has sent to the back of its queue: the tag under which
+ * the worker had it. Without it, the lines would put it first again (`io/brokers/key-lines/sort.lua`).
+ */
+export const yieldedHeader = 'arpeggio_yielded';
+
+export function markYielded(raw: string, tag: string): string {
+  const message = entries(raw);
+  const headers = entries(message?.get('headers') ?? '');
+  if (message === undefined || headers === undefined) return raw;
+  return objectOf(message.set('headers', objectOf(headers.set(yieldedHeader, stringifyJson(tag)))));
+}
+
+/**
  * Converts deaths to the count for the header that older workers read, where any number above 0 says that the task was
  * interrupted.
  */

@@ -2,6 +2,7 @@ import { elements, entries } from '../base/json-span.ts';
 import { nullText, type JsonText } from '../base/json-text.ts';
 import { isPythonJson } from '../base/python-json.ts';
 import { isLongerThan } from '../base/utf8-length.ts';
+import { decodeBytes, encodeBytes } from '../celery/base64.ts';
 import { celeryException, type CeleryException } from '../celery/exception.ts';
 import { mergedHeader, MOST_MERGED_RESULT_BYTES } from '../celery/merged-call.ts';
 import type { ResultMeta } from '../celery/result-meta.ts';
@@ -16,6 +17,9 @@ export interface MergedOutcome {
   readonly status: 'SUCCESS' | 'FAILURE' | 'IGNORED';
   readonly resultText: JsonText;
   readonly traceback: string | null;
+  /** In place of the text. */
+  readonly binary?: Uint8Array;
+  readonly storedState?: string;
 }
 
 /** A message that ends as its survivor has. */
@@ -33,15 +37,23 @@ export function mergedOutcomeOf(
   outcome: EndOutcome,
   ended: ResultMeta | undefined,
 ): MergedOutcome | undefined {
-  if (outcome.kind === 'Ignored') return { into, status: 'IGNORED', resultText: nullText, traceback: null };
-  if (outcome.kind === 'Succeeded') {
-    // A reference leads into the folder of the survivor's run, which others may not read and which goes with that run.
-    const resultText = outcome.isReference === true ? outcome.valueText : outcome.resultText;
-    if (resultText === undefined || isLongerThan(resultText, MOST_MERGED_RESULT_BYTES)) return undefined;
-    return { into, status: 'SUCCESS', resultText, traceback: null };
+  if (outcome.kind === 'Succeeded') return successOf(into, outcome);
+  if (outcome.kind === 'Ignored') {
+    const state = outcome.state && { storedState: outcome.state.status, resultText: outcome.state.resultText };
+    return { into, status: 'IGNORED', resultText: nullText, traceback: null, ...state };
   }
   if (ended?.status !== 'FAILURE' || isOfItsOwn(outcome)) return undefined;
   return { into, status: 'FAILURE', resultText: ended.resultText, traceback: ended.traceback ?? null };
+}
+
+/** A reference leads into the folder of the survivor's run, which others may not read and which goes with that run. */
+function successOf(into: string, outcome: EndOutcome & { readonly kind: 'Succeeded' }): MergedOutcome | undefined {
+  const { isReference, valueText, valueBytes: binary } = outcome;
+  const success = { into, status: 'SUCCESS', resultText: nullText, traceback: null } as const;
+  if (binary !== undefined) return binary.length > MOST_MERGED_RESULT_BYTES ? undefined : { ...success, binary };
+  const resultText = isReference === true ? valueText : outcome.resultText;
+  if (resultText === undefined || isLongerThan(resultText, MOST_MERGED_RESULT_BYTES)) return undefined;
+  return { ...success, resultText };
 }
 
 /** Whether a failure is about the survivor's message, its worker or its run, and says nothing about an equal call. */
@@ -52,9 +64,9 @@ function isOfItsOwn(outcome: EndOutcome): boolean {
 }
 
 /** The value of `mergedHeader`. */
-export function encodeMergedOutcome({ into, status, resultText, traceback }: MergedOutcome): string {
-  const rest = `"result":${resultText},"traceback":${JSON.stringify(traceback)}`;
-  return `{"into":${JSON.stringify(into)},"status":"${status}",${rest}}`;
+export function encodeMergedOutcome({ resultText, binary, ...others }: MergedOutcome): string {
+  const value = binary === undefined ? `"result":${resultText}` : `"binary":"${encodeBytes(binary)}"`;
+  return `${JSON.stringify(others).slice(0, -1)},${value}}`;
 }
 
 /** Undefined for a message that was not merged. One whose outcome cannot be read fails. */
@@ -69,11 +81,19 @@ export function mergedEndOf({ headers }: Pick<TaskMessage, 'headers'>): MergedEn
 
 function outcomeIn(fields: ReadonlyMap<string, JsonText>): MergedEnd['outcome'] | undefined {
   const [status, resultText] = [decodeString(fields.get('status')), fields.get('result')];
-  if (status === 'IGNORED') return { kind: 'Ignored' };
+  const [state, binary] = [decodeString(fields.get('storedState')), decodeString(fields.get('binary'))];
+  if (status === 'IGNORED')
+    return { kind: 'Ignored', ...(state && resultText ? { state: { status: state, resultText } } : {}) };
+  if (binary !== undefined) return binaryIn(binary);
   if (resultText === undefined) return undefined;
   if (status === 'SUCCESS') return { kind: 'Succeeded', resultText };
-  const exception = status === 'FAILURE' ? exceptionIn(resultText) : undefined;
+  const exception = exceptionIn(resultText);
   return exception && { kind: 'Failed', exception, traceback: decodeString(fields.get('traceback')) ?? null };
+}
+
+function binaryIn(base64: string): MergedEnd['outcome'] | undefined {
+  const content = decodeBytes(base64);
+  return content && { kind: 'Succeeded', resultText: nullText, binary: { content, items: undefined } };
 }
 
 function exceptionIn(text: JsonText): CeleryException | undefined {

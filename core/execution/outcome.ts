@@ -25,6 +25,8 @@ export type Outcome =
       readonly resultText: JsonText;
       readonly isReference?: true;
       readonly valueText?: JsonText;
+      /** In place of `valueText`, if the reference leads to a binary result. */
+      readonly valueBytes?: Uint8Array;
       /** The result of a step with `binary`, until it is stored. The text then lacks its bytes and arrays. */
       readonly binary?: BinaryResult;
     }
@@ -37,8 +39,8 @@ export type Outcome =
       /** The task named no error of its own: past the last retry it fails with MaxRetriesExceededError. */
       readonly isBare: boolean;
     } & Raised)
-  /** The task wants no result, whatever it did. */
-  | { readonly kind: 'Ignored' }
+  /** The task wants no result, whatever it did. A merged call gets the `state` that its survivor has set before. */
+  | { readonly kind: 'Ignored'; readonly state?: { readonly status: string; readonly resultText: JsonText } }
   /** The task wants its message back in its queue, so it has not ended. */
   | { readonly kind: 'Requeued' }
   /** No errback is called. The reason is `expired` or `revoked` before the task ran, `terminated` while it ran. */

@@ -82,7 +82,7 @@ function leavingsOf(message: TaskMessage, outcome: EndOutcome, context: SettleCo
     case 'Retried':
       return retry(message, outcome, context);
     case 'Ignored':
-      return { ...nothing, store: noted(message, context) };
+      return { ...nothing, store: [...stateOf(message, outcome, context), ...noted(message, context)] };
     case 'Revoked':
       return revoke(message, outcome.reason, context);
     case 'NotRegistered':
@@ -216,6 +216,10 @@ function retry(message: TaskMessage, outcome: Outcome & { kind: 'Retried' }, con
   const body = { status: 'RETRY', resultText, children: [taskTuple(message.id)], traceback: outcome.traceback };
   const meta = { ...metaOf(message, body, context), dateDone: null };
   return { ...nothing, publish: [draft], store: message.ignoreResult === true ? [] : [meta], ended: meta };
+}
+
+function stateOf(message: TaskMessage, { state }: Outcome & { kind: 'Ignored' }, context: SettleContext): ResultMeta[] {
+  return state === undefined ? [] : [{ ...metaOf(message, state, context), dateDone: null }];
 }
 
 /** As in Celery, nothing is stored under the task's id. A note under another id tells the engine that it ended. */

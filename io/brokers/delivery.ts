@@ -9,6 +9,8 @@ export interface Delivery {
   readonly isWithdrawn?: boolean;
   /** The message has waited by key. With RabbitMQ, only Redis has it. */
   readonly isLined?: boolean;
+  /** The line in which it has waited: equal for messages of one key. */
+  readonly line?: string;
   /** Set if the task may have killed a worker that also ran other tasks. */
   readonly suspicion?: Suspicion;
 }

@@ -1004,9 +1004,9 @@ local function callOf(message, key, path)
 end
 local function etaOf(headers)
   if type(headers.eta) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d+)-(%d+)-(%d+)T(%d+):(%d+):(%d+%.?%d*)(.+)')
+  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
   local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
-  if not sign then return end
+  if not sign or tonumber(second) > 61 then return end
   year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
   local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
   local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
@@ -1021,13 +1021,19 @@ local function readMessage(text)
   envelope = tableIn(isJson and envelope)
   local headers = tableIn(envelope.headers)
   local task = tableIn(headers['arpeggio_given_values'])[2] or headers.task
-  local id, retries = type(headers.id) == 'string' and headers.id or nil, tonumber(headers.retries) or 0
+  local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
+  if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
   return {
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
     attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
     isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
   }
+end
+local function isSentBack(headers, tag)
+  local isYielded = headers['arpeggio_yielded'] == tag
+  local isRequeued = headers.redelivered == true and (isYielded or not headers['arpeggio_deaths'])
+  return isYielded or isRequeued, isRequeued
 end
 local function findField(text, name, pattern)
   local at = 0
@@ -1039,8 +1045,8 @@ local function findField(text, name, pattern)
   end
 end
 local function withField(text, name, json)
-  local from, to = findField(text, name, '"[^"\\]*"')
-  return from and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+  local from, to = findField(text, name, '"[^"]*"')
+  return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
 end
 local function withHeader(text, name, value)
   local json = cjson.encode(value)
@@ -1124,7 +1130,7 @@ local function scoreIfBack(attempt)
   local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
   checkSoon(worker)
-  return tonumber(score)
+  return tonumber(score), tag
 end
 local function checkPlaces(worker, left)
   local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
@@ -1154,6 +1160,7 @@ end
 local function seatDue(mostKeys)
   local limits = most .. ' ' .. digits(every)
   if state.limits ~= limits then
+    call('HDEL', texts, '')
     call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
     call('DEL', full)
     if every == 0 then call('DEL', started) end
@@ -1410,18 +1417,21 @@ function lines.admit(text, from)
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
     return false
   end
-  local before = message.id and scoreIfBack(message.attempt)
+  local before, tag = scoreIfBack(message.attempt)
+  local hasYielded, isRequeued = false, false
+  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.score = before or from.rank * RANK + nextNumber()
+  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
   keep(entry, message.id or '?')
-  if message.headers['arpeggio_merged'] then
+  if type(message.headers['arpeggio_merged']) == 'string' then
     local set = {merged = digits(nextNumber())}
     call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
     addEnded(set, '')
   elseif name and not isSurvivor then
     admitCall(group, entry, unique, message.isRetry)
   else
-    lineUp(key, entry.mark, entry.score, before)
+    lineUp(key, entry.mark, entry.score, before and not hasYielded)
     if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
   end
   return before ~= nil
@@ -1489,7 +1499,7 @@ function lines.tend(endings, worker)
   local keys = {}
   for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
   local unseen = call('EXISTS', unpack(keys))
-  if unseen > 0 or call('EXISTS', texts, workers) > 0 then call('HDEL', texts, '') end
+  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
   local isSorting = lines.isOpen
   for at, ending in ipairs(endings) do
     local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
@@ -1515,6 +1525,7 @@ local WAITING_MS, EMPTY_MS = 250, 1000
 local MOST_PASSED = 100
 local COUNTED_KEYS = 100
 local passed, passedCount, refusesMerged = {}, 0, false
+local passedWithoutKey = 0
 local function takeMerged(mayRun)
   local entry, text, removeMerged
   if not refusesMerged then entry, text, removeMerged = nextMerged() end
@@ -1532,7 +1543,8 @@ local function takeTurn(book, tag, mayRun)
     local set, key, seatScore = nextSeat()
     if not set then return end
     call('ZREM', set, key)
-    local firstTwo = call('ZRANGE', lineOf(key), '0', '1', 'WITHSCORES')
+    local at = key == NO_KEY and passedWithoutKey or 0
+    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
       if seatScore % RANK > state.roundEnd then state.roundEnd = state.number end
@@ -1542,9 +1554,13 @@ local function takeTurn(book, tag, mayRun)
       noteStart(entry, lines.worker, tag)
       if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
       local isSurvivor = entry.call and noteTaken(entry, book, tag)
-      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text
+      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
     end
-    if entry then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and key == NO_KEY and firstTwo[3] then
+      passedWithoutKey = at + 1
+      seat(turns, key, tonumber(firstTwo[4]))
+    end
     passedCount = passedCount + 1
   end
 end
@@ -1552,11 +1568,11 @@ function lines.take(book, tag, mayStart, mayRun)
   if not lines.isOpen or lines.isPaused then return end
   local mergedMs = now - state.mergedSince
   local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
-  local text = mayStart and keysGoFirst and takeTurn(book, tag, mayRun)
-  if text then return text, false end
-  text = takeMerged(mayRun)
-  if text then return text, true end
-  return mayStart and takeTurn(book, tag, mayRun) or nil, false
+  local text, key
+  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
+  text = text or takeMerged(mayRun)
+  if text or not mayStart then return text, key end
+  return takeTurn(book, tag, mayRun)
 end
 function lines.finish()
   for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
@@ -1564,7 +1580,7 @@ function lines.finish()
 end
 function lines.nextRank()
   if not lines.isOpen then return end
-  if call('EXISTS', ended) == 1 then return 0 end
+  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
   local _, _, score = nextSeat()
   return score and rankOf(score)
 end
@@ -1958,9 +1974,9 @@ local function callOf(message, key, path)
 end
 local function etaOf(headers)
   if type(headers.eta) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d+)-(%d+)-(%d+)T(%d+):(%d+):(%d+%.?%d*)(.+)')
+  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
   local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
-  if not sign then return end
+  if not sign or tonumber(second) > 61 then return end
   year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
   local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
   local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
@@ -1975,13 +1991,19 @@ local function readMessage(text)
   envelope = tableIn(isJson and envelope)
   local headers = tableIn(envelope.headers)
   local task = tableIn(headers['arpeggio_given_values'])[2] or headers.task
-  local id, retries = type(headers.id) == 'string' and headers.id or nil, tonumber(headers.retries) or 0
+  local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
+  if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
   return {
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
     attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
     isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
   }
+end
+local function isSentBack(headers, tag)
+  local isYielded = headers['arpeggio_yielded'] == tag
+  local isRequeued = headers.redelivered == true and (isYielded or not headers['arpeggio_deaths'])
+  return isYielded or isRequeued, isRequeued
 end
 local function findField(text, name, pattern)
   local at = 0
@@ -1993,8 +2015,8 @@ local function findField(text, name, pattern)
   end
 end
 local function withField(text, name, json)
-  local from, to = findField(text, name, '"[^"\\]*"')
-  return from and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+  local from, to = findField(text, name, '"[^"]*"')
+  return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
 end
 local function withHeader(text, name, value)
   local json = cjson.encode(value)
@@ -2078,7 +2100,7 @@ local function scoreIfBack(attempt)
   local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
   checkSoon(worker)
-  return tonumber(score)
+  return tonumber(score), tag
 end
 local function checkPlaces(worker, left)
   local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
@@ -2108,6 +2130,7 @@ end
 local function seatDue(mostKeys)
   local limits = most .. ' ' .. digits(every)
   if state.limits ~= limits then
+    call('HDEL', texts, '')
     call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
     call('DEL', full)
     if every == 0 then call('DEL', started) end
@@ -2364,18 +2387,21 @@ function lines.admit(text, from)
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
     return false
   end
-  local before = message.id and scoreIfBack(message.attempt)
+  local before, tag = scoreIfBack(message.attempt)
+  local hasYielded, isRequeued = false, false
+  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.score = before or from.rank * RANK + nextNumber()
+  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
   keep(entry, message.id or '?')
-  if message.headers['arpeggio_merged'] then
+  if type(message.headers['arpeggio_merged']) == 'string' then
     local set = {merged = digits(nextNumber())}
     call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
     addEnded(set, '')
   elseif name and not isSurvivor then
     admitCall(group, entry, unique, message.isRetry)
   else
-    lineUp(key, entry.mark, entry.score, before)
+    lineUp(key, entry.mark, entry.score, before and not hasYielded)
     if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
   end
   return before ~= nil
@@ -2443,7 +2469,7 @@ function lines.tend(endings, worker)
   local keys = {}
   for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
   local unseen = call('EXISTS', unpack(keys))
-  if unseen > 0 or call('EXISTS', texts, workers) > 0 then call('HDEL', texts, '') end
+  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
   local isSorting = lines.isOpen
   for at, ending in ipairs(endings) do
     local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
@@ -2469,6 +2495,7 @@ local WAITING_MS, EMPTY_MS = 250, 1000
 local MOST_PASSED = 100
 local COUNTED_KEYS = 100
 local passed, passedCount, refusesMerged = {}, 0, false
+local passedWithoutKey = 0
 local function takeMerged(mayRun)
   local entry, text, removeMerged
   if not refusesMerged then entry, text, removeMerged = nextMerged() end
@@ -2486,7 +2513,8 @@ local function takeTurn(book, tag, mayRun)
     local set, key, seatScore = nextSeat()
     if not set then return end
     call('ZREM', set, key)
-    local firstTwo = call('ZRANGE', lineOf(key), '0', '1', 'WITHSCORES')
+    local at = key == NO_KEY and passedWithoutKey or 0
+    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
       if seatScore % RANK > state.roundEnd then state.roundEnd = state.number end
@@ -2496,9 +2524,13 @@ local function takeTurn(book, tag, mayRun)
       noteStart(entry, lines.worker, tag)
       if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
       local isSurvivor = entry.call and noteTaken(entry, book, tag)
-      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text
+      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
     end
-    if entry then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and key == NO_KEY and firstTwo[3] then
+      passedWithoutKey = at + 1
+      seat(turns, key, tonumber(firstTwo[4]))
+    end
     passedCount = passedCount + 1
   end
 end
@@ -2506,11 +2538,11 @@ function lines.take(book, tag, mayStart, mayRun)
   if not lines.isOpen or lines.isPaused then return end
   local mergedMs = now - state.mergedSince
   local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
-  local text = mayStart and keysGoFirst and takeTurn(book, tag, mayRun)
-  if text then return text, false end
-  text = takeMerged(mayRun)
-  if text then return text, true end
-  return mayStart and takeTurn(book, tag, mayRun) or nil, false
+  local text, key
+  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
+  text = text or takeMerged(mayRun)
+  if text or not mayStart then return text, key end
+  return takeTurn(book, tag, mayRun)
 end
 function lines.finish()
   for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
@@ -2518,7 +2550,7 @@ function lines.finish()
 end
 function lines.nextRank()
   if not lines.isOpen then return end
-  if call('EXISTS', ended) == 1 then return 0 end
+  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
   local _, _, score = nextSeat()
   return score and rankOf(score)
 end
@@ -2674,16 +2706,21 @@ local function lookIntoLists(queue)
   end
 end
 local time = hasRules and redis.call('TIME')
-local function lookIntoLines(queue)
-  local lines = openLines(worker.lists, queue.name, queue.rule, time)
-  lines.tend(request.steps, book .. '\n' .. worker.tagHead)
-  queue.lines = lines
+local function placeLines(queue, step)
+  local lines = queue.lines
   local rank, s = lines.nextRank(), 1
   if not rank then return end
   while s < #request.steps and tonumber(string.match(request.steps[s + 1], '%d$') or 0) <= rank do s = s + 1 end
+  if s <= step then return end
   listsByStep[s], isAnyFilled = listsByStep[s] or {}, true
   local number = (s - 1) * #request.queues + queue.number
-  table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number})
+  table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number, step = s})
+  return true
+end
+local function lookIntoLines(queue)
+  queue.lines = openLines(worker.lists, queue.name, queue.rule, time)
+  queue.lines.tend(request.steps, book .. '\n' .. worker.tagHead)
+  placeLines(queue, 0)
 end
 for q, name in ipairs(request.queues) do
   local queue = {name = name, number = q - 1, waiting = 0, tags = {}, merged = 0}
@@ -2795,15 +2832,19 @@ local function takeSuspectsFirst(list, takeFrom)
     most, facts.leavesSome, facts.makesRoom = 0, true, true
   end
 end
+local MOST_MERGED_BYTES = 4 * 1024 * 1024
 local function takeFromLines(list, share)
   local before = taken
   local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
   while not list.isClosed and taken - before < share and roomLeft() > 0 do
     local tag = nextTag(list.queue)
-    local text, isMerged = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
+    local text, key = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
     if not text then break end
     note('lined', taken)
-    take(list, text, tag, isMerged)
+    if worker.wantsKeys then note('keys', key or false) end
+    take(list, text, tag, not key)
+    if #queues > 1 and roomLeft() > 0 and placeLines(list.queue, list.step) then list.isClosed = true end
+    if not key and bytes > MOST_MERGED_BYTES then list.isClosed = true end
   end
   return taken - before
 end
@@ -3036,9 +3077,9 @@ local function callOf(message, key, path)
 end
 local function etaOf(headers)
   if type(headers.eta) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d+)-(%d+)-(%d+)T(%d+):(%d+):(%d+%.?%d*)(.+)')
+  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
   local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
-  if not sign then return end
+  if not sign or tonumber(second) > 61 then return end
   year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
   local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
   local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
@@ -3053,13 +3094,19 @@ local function readMessage(text)
   envelope = tableIn(isJson and envelope)
   local headers = tableIn(envelope.headers)
   local task = tableIn(headers['arpeggio_given_values'])[2] or headers.task
-  local id, retries = type(headers.id) == 'string' and headers.id or nil, tonumber(headers.retries) or 0
+  local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
+  if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
   return {
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
     attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
     isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
   }
+end
+local function isSentBack(headers, tag)
+  local isYielded = headers['arpeggio_yielded'] == tag
+  local isRequeued = headers.redelivered == true and (isYielded or not headers['arpeggio_deaths'])
+  return isYielded or isRequeued, isRequeued
 end
 local function findField(text, name, pattern)
   local at = 0
@@ -3071,8 +3118,8 @@ local function findField(text, name, pattern)
   end
 end
 local function withField(text, name, json)
-  local from, to = findField(text, name, '"[^"\\]*"')
-  return from and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+  local from, to = findField(text, name, '"[^"]*"')
+  return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
 end
 local function withHeader(text, name, value)
   local json = cjson.encode(value)
@@ -3156,7 +3203,7 @@ local function scoreIfBack(attempt)
   local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
   checkSoon(worker)
-  return tonumber(score)
+  return tonumber(score), tag
 end
 local function checkPlaces(worker, left)
   local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
@@ -3186,6 +3233,7 @@ end
 local function seatDue(mostKeys)
   local limits = most .. ' ' .. digits(every)
   if state.limits ~= limits then
+    call('HDEL', texts, '')
     call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
     call('DEL', full)
     if every == 0 then call('DEL', started) end
@@ -3442,18 +3490,21 @@ function lines.admit(text, from)
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
     return false
   end
-  local before = message.id and scoreIfBack(message.attempt)
+  local before, tag = scoreIfBack(message.attempt)
+  local hasYielded, isRequeued = false, false
+  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.score = before or from.rank * RANK + nextNumber()
+  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
   keep(entry, message.id or '?')
-  if message.headers['arpeggio_merged'] then
+  if type(message.headers['arpeggio_merged']) == 'string' then
     local set = {merged = digits(nextNumber())}
     call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
     addEnded(set, '')
   elseif name and not isSurvivor then
     admitCall(group, entry, unique, message.isRetry)
   else
-    lineUp(key, entry.mark, entry.score, before)
+    lineUp(key, entry.mark, entry.score, before and not hasYielded)
     if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
   end
   return before ~= nil
@@ -3521,7 +3572,7 @@ function lines.tend(endings, worker)
   local keys = {}
   for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
   local unseen = call('EXISTS', unpack(keys))
-  if unseen > 0 or call('EXISTS', texts, workers) > 0 then call('HDEL', texts, '') end
+  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
   local isSorting = lines.isOpen
   for at, ending in ipairs(endings) do
     local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
@@ -3547,6 +3598,7 @@ local WAITING_MS, EMPTY_MS = 250, 1000
 local MOST_PASSED = 100
 local COUNTED_KEYS = 100
 local passed, passedCount, refusesMerged = {}, 0, false
+local passedWithoutKey = 0
 local function takeMerged(mayRun)
   local entry, text, removeMerged
   if not refusesMerged then entry, text, removeMerged = nextMerged() end
@@ -3564,7 +3616,8 @@ local function takeTurn(book, tag, mayRun)
     local set, key, seatScore = nextSeat()
     if not set then return end
     call('ZREM', set, key)
-    local firstTwo = call('ZRANGE', lineOf(key), '0', '1', 'WITHSCORES')
+    local at = key == NO_KEY and passedWithoutKey or 0
+    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
       if seatScore % RANK > state.roundEnd then state.roundEnd = state.number end
@@ -3574,9 +3627,13 @@ local function takeTurn(book, tag, mayRun)
       noteStart(entry, lines.worker, tag)
       if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
       local isSurvivor = entry.call and noteTaken(entry, book, tag)
-      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text
+      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
     end
-    if entry then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and key == NO_KEY and firstTwo[3] then
+      passedWithoutKey = at + 1
+      seat(turns, key, tonumber(firstTwo[4]))
+    end
     passedCount = passedCount + 1
   end
 end
@@ -3584,11 +3641,11 @@ function lines.take(book, tag, mayStart, mayRun)
   if not lines.isOpen or lines.isPaused then return end
   local mergedMs = now - state.mergedSince
   local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
-  local text = mayStart and keysGoFirst and takeTurn(book, tag, mayRun)
-  if text then return text, false end
-  text = takeMerged(mayRun)
-  if text then return text, true end
-  return mayStart and takeTurn(book, tag, mayRun) or nil, false
+  local text, key
+  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
+  text = text or takeMerged(mayRun)
+  if text or not mayStart then return text, key end
+  return takeTurn(book, tag, mayRun)
 end
 function lines.finish()
   for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
@@ -3596,7 +3653,7 @@ function lines.finish()
 end
 function lines.nextRank()
   if not lines.isOpen then return end
-  if call('EXISTS', ended) == 1 then return 0 end
+  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
   local _, _, score = nextSeat()
   return score and rankOf(score)
 end

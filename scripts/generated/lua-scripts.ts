@@ -3,8 +3,9 @@ import { dirname, join } from 'node:path';
 import { limits } from '#core/base/limits.ts';
 import { givenListsTask, givenValuesHeader, givenValuesTask, markKey } from '#core/celery/large-value.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { yieldedHeader } from '#core/celery/redelivery.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
-import { keyHeader } from '#core/celery/task-message.ts';
+import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
 import { markLength } from '#core/queue-contents/content-name.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
@@ -63,6 +64,7 @@ const constants: Readonly<Record<string, number | string>> = {
   ...{ LINES_KEY: keys.lines('').slice(0, -1), LINED_QUEUES_KEY: keys.linedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
   ...{ BELL_KEY: keys.bell(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
   ...{ PARKED_KEY: keys.parked(''), UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
+  ...{ YIELDED_HEADER: yieldedHeader, DEATHS_HEADER: deathsHeader },
   ...{ LOG_NAMESPACE_BYTES: logLimits.namespaceBytes, LOG_AGE_MS: logLimits.ageMs },
 };
 

@@ -196,3 +196,112 @@ describe('unique', () => {
     await expect.poll(async () => idsOf(await one.claim(9)), { timeout: 20_000 }).toBe('two');
   });
 });
+
+describe('what a key is', () => {
+  const long = 'é'.repeat(300);
+  const protocol1 = (id: string, tenant: string): string => {
+    const body = Buffer.from(JSON.stringify({ id, task: 'work', args: [], kwargs: { tenant } })).toString('base64');
+    const properties = { body_encoding: 'base64', correlation_id: id };
+    return JSON.stringify({ body, 'content-type': 'application/json', headers: {}, properties });
+  };
+  const withArgs = (...all: readonly string[]): readonly string[] => all.map((args, at) => call(`m${at}`, args));
+
+  test.each([
+    ['a long text', 'args[0]', withArgs(`["${long}a"]`, `["${long}a"]`, `["${long}b"]`)],
+    ['any character', 'args[0]', withArgs('["😀\\n$\\u0000"]', '["\\ud83d\\ude00\\n$\\u0000"]', '["😀\\n$"]')],
+    ['an empty text', 'args[0]', withArgs('[""]', '[""]', '["?"]')],
+    ['false', 'args[0]', withArgs('[false]', '[false]', '[0]')],
+    ['a long number', 'args[0]', withArgs('[9007199254740993]', '[9007199254740993]', '[9007199254740992]')],
+    ['an object', 'args[0]', withArgs('[{"a": 1, "b": []}]', '[{"b": [], "a": 1.0}]', '[{"a": 1, "b": {}}]')],
+    ['a place from the end', 'args[-1].x[0]', withArgs('[1, {"x": [5]}]', '[{"x": [5, 6]}]', '[1, {"x": [6]}]')],
+    ['a header', 'headers.org', [1, 1, 2].map((org, at) => call(`m${at}`, '[]', '{}', { org, compression: 'x' }))],
+    ['the task', 'task', ['x', 'x', 'y'].map((task, at) => call(`m${at}`, '[]', '{}', { task }))],
+    ['in protocol 1', key, ['x', 'x', 'y'].map((tenant, at) => protocol1(`m${at}`, tenant))],
+  ])('%s: of three messages the first two share it', async (_name, path, texts) => {
+    const { send, worker } = await lab({ perKey: { key: path, maxInFlight: 1 } });
+    await send(texts);
+    expect((await (await worker()).claim(9)).map(({ text }) => text)).toEqual([texts[0], texts[2]]);
+  });
+
+  test('equal calls of different keys do not merge', async () => {
+    const { send, worker } = await lab({ perKey: { key }, unique: [{ task: 'work', key: 'headers.retries' }] });
+    await send(tenants('a1 b1 a2 b2'));
+    expect(idsOf(await (await worker()).claim(9))).toBe('a1 b1');
+  });
+});
+
+describe('over time', () => {
+  const unique = [{ task: 'work' }];
+
+  test('messages that wait follow another key, and merged ones run when unique goes', async () => {
+    const { send, worker, tend, setRules } = await lab({ perKey: { key: 'task', maxInFlight: 1 }, unique });
+    await send(tenants('a1 a2 a3 b1'));
+    expect(await tend()).toMatchObject({ parked: 4, merged: 2, startable: 1 });
+    await setRules({ perKey: { key, maxInFlight: 2 } });
+    await tend();
+    expect(idsOf(await (await worker()).claim(9))).toBe('a1 b1 a2');
+  });
+
+  test('a survivor that ends without a word has an heir', async () => {
+    const { send, worker } = await lab({ unique });
+    const one = await worker();
+    await send([call('one'), call('two'), call('three')]);
+    await one.end(await one.claim(9));
+    await expect.poll(async () => idsOf(await one.claim(9)), { timeout: 30_000, interval: 250 }).toBe('two');
+  });
+
+  test('calls with one id each get their end', async () => {
+    const { send, worker, lines, tend } = await lab({ unique });
+    const one = await worker();
+    await send([call('same'), call('same'), call('same', '[1]')]);
+    const [survivor, other] = await one.claim(9);
+    expect(headerOf(survivor, uniqueHeader)).not.toBe(headerOf(other, uniqueHeader));
+    await send([call('same')]);
+    await tend();
+    await lines.endSurvivor({ header: headerOf(survivor, uniqueHeader), id: 'same', outcome: () => 'done' });
+    expect((await one.claim(9)).map((each) => headerOf(each, mergedHeader))).toEqual(['done', 'done']);
+  });
+
+  test('one answer has few copies of a long result', async () => {
+    const { send, worker, lines } = await lab({ unique });
+    const one = await worker();
+    await send(['one', 'two', 'three', 'four'].map((id) => call(id)));
+    const header = headerOf((await one.claim(9))[0], uniqueHeader);
+    await lines.endSurvivor({ header, id: 'one', outcome: () => 'x'.repeat(2.5 * 2 ** 20) });
+    expect([idsOf(await one.claim(9)), idsOf(await one.claim(9))]).toEqual(['two three', 'four']);
+  });
+
+  test('a worker that waits takes a message whose key has got a place, although no list has a message', async () => {
+    const { send, worker } = await lab({ perKey: { key, maxInFlight: 1 } });
+    const [one, other] = [await worker('one'), await worker('other')];
+    await send(tenants('a1 a2'));
+    const first = await one.claim(9);
+    expect([await other.claim(9), other.isDrained]).toEqual([[], false]);
+    const taken = (async () => {
+      for (;;) {
+        await other.awaitWork(new AbortController().signal);
+        const ids = idsOf(await other.claim(9));
+        if (ids !== '') return ids;
+      }
+    })();
+    await one.end(first);
+    expect(await taken).toBe('a2');
+  });
+
+  test('nothing stays of 10,000 keys that have passed', async () => {
+    const perKey = { key: 'args[0]', maxInFlight: 1, rateLimit: '100/s' };
+    const { send, worker, lines, tend, client } = await lab({ perKey, unique });
+    const one = await worker();
+    await send(Array.from({ length: 11_000 }, (_each, at) => call(`m${at}`, `[${at % 10_000}]`)));
+    await tend();
+    for (let ended = 0; ended < 11_000;) {
+      const taken = await one.claim(500);
+      const ends = taken.map((each) => ({ header: headerOf(each, uniqueHeader), id: idsOf([each]) }));
+      await Promise.all(ends.map((each) => lines.endSurvivor({ ...each, outcome: () => '{}' })));
+      await one.end(taken);
+      ended += taken.length;
+    }
+    const left = (): Promise<string[]> => tend().then(() => client.keys('arp:lines:*'));
+    await expect.poll(left, { timeout: 30_000 }).toEqual(['arp:lines:jobs$state']);
+  });
+});

@@ -1,4 +1,5 @@
 import type { Delivery } from '#io/brokers/broker.ts';
+import { InTurns } from './in-turns.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 /** One message and when it is due. */
@@ -32,8 +33,8 @@ export class Delayed {
   readonly #bounds: DelayedBounds;
   readonly #clock: WorkerClock;
   readonly #entries = new Map<string, Entry>();
-  /** Those that wait for a rate limit, by task, in the order in which they came. */
-  readonly #limited = new Map<string, Set<Entry>>();
+  /** Those that wait for a rate limit, by task. Keys take turns here as they do in their queue. */
+  readonly #limited = new Map<string, InTurns<Entry>>();
   #text = 0;
   #lastDueMs = Number.NEGATIVE_INFINITY;
 
@@ -84,17 +85,19 @@ export class Delayed {
   }
 
   /**
-   * Removes and returns messages that wait for the rate limit of this task, in the order in which they came. `start` and
+   * Removes and returns messages that wait for the rate limit of this task, in the order of their turns. `start` and
    * `end` are as in `slice`.
    */
   takeLimited(task: string, start = 0, end = Infinity): readonly Delivery[] {
-    const taken = [...(this.#limited.get(task) ?? [])].slice(start, end);
+    const waiting = this.#limited.get(task);
+    const taken = waiting?.list().slice(start, end) ?? [];
+    if (start === 0) waiting?.turn();
     for (const entry of taken) this.#remove(entry);
     return taken.map(({ delivery }) => delivery);
   }
 
-  #limitedBy(task: string): Set<Entry> {
-    const entries = this.#limited.get(task) ?? new Set();
+  #limitedBy(task: string): InTurns<Entry> {
+    const entries = this.#limited.get(task) ?? new InTurns<Entry>(({ delivery }) => delivery.line);
     this.#limited.set(task, entries);
     return entries;
   }

@@ -1,7 +1,8 @@
 import { endOf } from '#core/attempts/attempt-end.ts';
+import { uniqueHeader } from '#core/celery/merged-call.ts';
 import type { ResultMeta } from '#core/celery/result-meta.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { markRequeued } from '#core/celery/redelivery.ts';
+import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
 import { markUnknown } from '#core/celery/unknown-since.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { settle } from '#core/execution/settle.ts';
@@ -15,7 +16,7 @@ import { carry } from './carry.ts';
 import { explainLoss } from './explain-loss.ts';
 import { perform, type PerformPorts } from './perform.ts';
 import type { Received } from './receive.ts';
-import { reportSurvivor, survivorEndOf } from './report-survivor.ts';
+import { reportSurvivor } from './report-survivor.ts';
 import { Settler } from './settler.ts';
 import type { TaskEvents } from './task-events.ts';
 import type { TaskRuns } from './task-runs.ts';
@@ -102,7 +103,8 @@ export class InHand {
     void this.#hold(delivery, this.#toTheBack(delivery, delivery.text));
   }
 
-  #toTheBack({ queue, tag }: Delivery, text: string): Promise<void> {
+  #toTheBack({ queue, tag, isLined }: Delivery, given: string): Promise<void> {
+    const text = isLined === true ? markYielded(given, tag) : given;
     const publications = [{ queue, priority: messagePriority(text), text }];
     return this.#settler.settle({ publications, results: [], deadLetters: [], tag });
   }
@@ -219,8 +221,8 @@ export class InHand {
     }
     const context = this.#now();
     const leavings = settle(message, outcome, context);
-    const survivor = survivorEndOf(message, outcome, leavings.ended);
-    if (survivor !== undefined) await reportSurvivor(survivor, ports);
+    // Whoever has seen the result and calls again must not be merged into this run.
+    if (message.headers.has(uniqueHeader)) await reportSurvivor({ message, outcome, ended: leavings.ended }, ports);
     await perform(delivery, message, leavings, { ports: this.#performPorts, context });
     // Whoever hears of the end finds the result.
     tell(leavings.ended);

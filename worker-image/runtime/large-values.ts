@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { entries } from '#core/base/json-span.ts';
+import { elements, entries } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
@@ -21,6 +21,7 @@ import { binaryNeedsStore, goneResults, goneValue, unreadResults } from '#core/c
 import type { BinaryResult, Outcome } from '#core/execution/outcome.ts';
 import type { JoinBooks } from '#io/values/join-books.ts';
 import { ValueStoreFailure, type ValueStore } from '#io/values/value-store.ts';
+import { textOfStored } from '../tasks/tensors.ts';
 import type { ValueAnswer, ValueQuestion } from '../tasks/value-question.ts';
 import { pause, type WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
@@ -86,8 +87,22 @@ export class LargeValues {
       return failed('ValueNotStored', error);
     }
     const reference = { url: `${values.url}/${place.run}/${place.digest}`, bytes: content.length, items: stored.items };
-    const whole = outcome.binary === undefined ? { valueText: outcome.resultText } : {};
+    const whole = outcome.binary === undefined ? { valueText: outcome.resultText } : { valueBytes: content };
     return { kind: 'Succeeded', resultText: referenceText(reference), isReference: true, ...whole };
+  }
+
+  /** As `store`, for the result of a survivor. Only a step with `binary` gets that in binary, and others get lists. */
+  async adopt(message: TaskMessage, outcome: Succeeded): Promise<Succeeded | Failed> {
+    const content = outcome.binary?.content;
+    if (content === undefined) return this.store(message, outcome);
+    try {
+      if (!message.headers.has(binaryHeader))
+        return await this.store(message, { kind: 'Succeeded', resultText: textOfStored(content) });
+      const items = isOfBatch(message) ? elements(textOfStored(content))?.length : undefined;
+      return this.refusalOf(message) ?? (await this.store(message, { ...outcome, binary: { content, items } }));
+    } catch (error) {
+      return failed('EncodeError', error);
+    }
   }
 
   /** Undefined for a result that travels through Redis. Only the list of a batch or chunk tells its length. */

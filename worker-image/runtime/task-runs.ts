@@ -101,7 +101,7 @@ export class TaskRuns {
 
   /** The outcome of a survivor as that of a merged message, whose own run gets a large result. Never rejects. */
   async adopt(message: TaskMessage, outcome: Outcome): Promise<Outcome> {
-    return outcome.kind === 'Succeeded' ? await this.#values.store(message, outcome) : outcome;
+    return outcome.kind === 'Succeeded' ? await this.#values.adopt(message, outcome) : outcome;
   }
 
   /** Code of the task may go on, and what it then writes is not kept. */

@@ -11,6 +11,8 @@ local COUNTED_KEYS = 100
 
 -- Seats whose first message this worker may not run. They are taken again by `lines.finish`.
 local passed, passedCount, refusesMerged = {}, 0, false
+-- Messages without a key are in no order that must hold, so the worker gets those behind one that it may not run.
+local passedWithoutKey = 0
 
 local function takeMerged(mayRun)
   local entry, text, removeMerged
@@ -30,7 +32,8 @@ local function takeTurn(book, tag, mayRun)
     local set, key, seatScore = nextSeat()
     if not set then return end
     call('ZREM', set, key)
-    local firstTwo = call('ZRANGE', lineOf(key), '0', '1', 'WITHSCORES')
+    local at = key == NO_KEY and passedWithoutKey or 0
+    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
       if seatScore % RANK > state.roundEnd then state.roundEnd = state.number end
@@ -40,24 +43,28 @@ local function takeTurn(book, tag, mayRun)
       noteStart(entry, lines.worker, tag)
       if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
       local isSurvivor = entry.call and noteTaken(entry, book, tag)
-      return isSurvivor and withHeader(entry.text, 'UNIQUE_HEADER', entry.call .. ' ' .. queue) or entry.text
+      return isSurvivor and withHeader(entry.text, 'UNIQUE_HEADER', entry.call .. ' ' .. queue) or entry.text, key
     end
-    if entry then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and key == NO_KEY and firstTwo[3] then
+      passedWithoutKey = at + 1
+      seat(turns, key, tonumber(firstTwo[4]))
+    end
     passedCount = passedCount + 1
   end
 end
 
--- The text of the next message, which the caller enters into its book under this tag, and whether it was merged. Without
--- `mayStart` only merged ones come, for which no limit counts. `mayRun` judges each text first.
+-- The text of the next message, which the caller enters into its book under this tag, and its key unless it was merged.
+-- Without `mayStart` only merged ones come, for which no limit counts. `mayRun` judges each text first.
 function lines.take(book, tag, mayStart, mayRun)
   if not lines.isOpen or lines.isPaused then return end
   local mergedMs = now - state.mergedSince
   local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
-  local text = mayStart and keysGoFirst and takeTurn(book, tag, mayRun)
-  if text then return text, false end
-  text = takeMerged(mayRun)
-  if text then return text, true end
-  return mayStart and takeTurn(book, tag, mayRun) or nil, false
+  local text, key
+  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
+  text = text or takeMerged(mayRun)
+  if text or not mayStart then return text, key end
+  return takeTurn(book, tag, mayRun)
 end
 
 function lines.finish()
@@ -68,7 +75,7 @@ end
 -- The rank of what would be handed out next. Nil if nothing would.
 function lines.nextRank()
   if not lines.isOpen then return end
-  if call('EXISTS', ended) == 1 then return 0 end
+  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
   local _, _, score = nextSeat()
   return score and rankOf(score)
 end

@@ -113,9 +113,9 @@ end
 -- In milliseconds. Nil for none, and for a time without a zone, which only the application can read.
 local function etaOf(headers)
   if type(headers.eta) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d+)-(%d+)-(%d+)T(%d+):(%d+):(%d+%.?%d*)(.+)')
+  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
   local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
-  if not sign then return end
+  if not sign or tonumber(second) > 61 then return end
   -- Years that begin in March have their leap day last.
   year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
   local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
@@ -135,13 +135,22 @@ local function readMessage(text)
   envelope = tableIn(isJson and envelope)
   local headers = tableIn(envelope.headers)
   local task = tableIn(headers['GIVEN_VALUES_HEADER'])[2] or headers.task
-  local id, retries = type(headers.id) == 'string' and headers.id or nil, tonumber(headers.retries) or 0
+  local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
+  if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
   return {
     text = text, envelope = envelope, headers = headers, id = id, retries = retries,
     task = type(task) == 'string' and task or nil,
     attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
     isRetry = retries > 0 or type(headers['UNIQUE_HEADER']) == 'string' or isLaterAttempt(headers),
   }
+end
+
+-- Whether a worker has sent the message to the back of its queue, and whether its task has asked for that. kombu marks
+-- what it requeues only as redelivered, and the message of a lost worker also has a count of deaths.
+local function isSentBack(headers, tag)
+  local isYielded = headers['YIELDED_HEADER'] == tag
+  local isRequeued = headers.redelivered == true and (isYielded or not headers['DEATHS_HEADER'])
+  return isYielded or isRequeued, isRequeued
 end
 
 -- Finds the first field of this name whose value begins like the pattern. Returns the place of that value, and the place
@@ -158,8 +167,8 @@ end
 
 -- Nil unless the field holds a text without quotes.
 local function withField(text, name, json)
-  local from, to = findField(text, name, '"[^"\\]*"')
-  return from and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+  local from, to = findField(text, name, '"[^"]*"')
+  return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
 end
 
 -- Replaces the header if it holds a text without quotes, and otherwise adds it.

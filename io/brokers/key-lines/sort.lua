@@ -35,18 +35,23 @@ function lines.admit(text, from)
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
     return false
   end
-  local before = message.id and scoreIfBack(message.attempt)
+  local before, tag = scoreIfBack(message.attempt)
+  -- What was sent to the back would be all that its worker ever gets if it came first again. Its key has had its turn,
+  -- and unless the task has asked for it, the order within a key stays.
+  local hasYielded, isRequeued = false, false
+  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.score = before or from.rank * RANK + nextNumber()
+  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
   keep(entry, message.id or '?')
-  if message.headers['MERGED_HEADER'] then
+  if type(message.headers['MERGED_HEADER']) == 'string' then
     local set = {merged = digits(nextNumber())}
     call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
     addEnded(set, '')
   elseif name and not isSurvivor then
     admitCall(group, entry, unique, message.isRetry)
   else
-    lineUp(key, entry.mark, entry.score, before)
+    lineUp(key, entry.mark, entry.score, before and not hasYielded)
     if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
   end
   return before ~= nil
@@ -132,7 +137,7 @@ function lines.tend(endings, worker)
   for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
   local unseen = call('EXISTS', unpack(keys))
   -- A server that is full lets a script go on once it has written.
-  if unseen > 0 or call('EXISTS', texts, workers) > 0 then call('HDEL', texts, '') end
+  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
   local isSorting = lines.isOpen
   for at, ending in ipairs(endings) do
     local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0

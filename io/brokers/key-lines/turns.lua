@@ -58,7 +58,7 @@ local function seatAgain(key)
   if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
 end
 
--- A message that a worker has had already goes before all others of its rank.
+-- A message that a worker could not finish goes before all others of its rank.
 local function lineUp(key, mark, score, isBack)
   local _, firstScore = firstIn(lineOf(key))
   state.lined = state.lined + call('ZADD', lineOf(key), digits(score), mark)
@@ -116,7 +116,7 @@ local function scoreIfBack(attempt)
   local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
   checkSoon(worker)
-  return tonumber(score)
+  return tonumber(score), tag
 end
 
 -- Frees the places of a worker whose messages have left its book. Calls `left` for those of unique tasks.
@@ -151,6 +151,8 @@ end
 local function seatDue(mostKeys)
   local limits = most .. ' ' .. digits(every)
   if state.limits ~= limits then
+    -- A server that is full lets a script go on once it has written.
+    call('HDEL', texts, '')
     call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
     call('DEL', full)
     if every == 0 then call('DEL', started) end

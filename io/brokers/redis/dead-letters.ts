@@ -25,6 +25,7 @@ const sendAgainScript = entryScript(
     change('("arpeggio_deliveries":%s*%[%s*%d+%s*,%s*)%d+', '%10')
     change('("arpeggio_suspect":%s*)%b[]', '%1null')
     change('("arpeggio_lost_with":%s*)%b[]', '%1null')
+    change('"arpeggio_unique":', '"arpeggio_was_unique":')
     change('"arpeggio_merged":', '"arpeggio_was_merged":')
     if letter.reason == '${failedReason}' then
       change('("retries":%s*)%d+', '%10')

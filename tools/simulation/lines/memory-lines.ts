@@ -5,7 +5,7 @@ import type { LinesReading } from '#io/brokers/key-lines/key-lines.ts';
 import { inOrder, RANK, type Entry, type LineSurroundings } from './line-state.ts';
 import { MemoryCalls } from './memory-calls.ts';
 import { MemoryTurns, type Place } from './memory-turns.ts';
-import { readMessage, withHeader } from './read-message.ts';
+import { readMessage, wayBack, withHeader } from './read-message.ts';
 
 const mergedFirstMs = 1_000;
 
@@ -62,15 +62,15 @@ export class MemoryLines {
   admit(text: string, { list, rank }: { readonly list: string; readonly rank: number }, rules: KeyRules): void {
     const message = readMessage(text, rules);
     const isSurvivor = this.calls.isSurvivorBack(message);
-    const before = this.turns.scoreIfBack(message);
-    const score = before ?? rank * RANK + this.turns.nextNumber();
+    const back = wayBack(text, message.key, this.turns.placeIfBack(message));
+    const score = back.score ?? rank * RANK + this.turns.nextNumber();
     const mark = this.entries.has(message.id) ? `${message.id}\n${this.turns.nextNumber()}` : message.id;
     const entry = { ...message, text, list, score, mark };
     this.entries.set(mark, entry);
     if (entry.hasOutcome) this.calls.ended.set(entry, '');
     else if (entry.call !== undefined && !isSurvivor) this.calls.admit(entry, entry.call);
     else {
-      this.turns.lineUp(entry, score, before !== undefined);
+      this.turns.lineUp(entry, score, back.isFirst);
       if (isSurvivor) this.calls.noteWhere(entry, { entry });
     }
   }

@@ -36,6 +36,7 @@ export class MemoryTurns {
   readonly #checkedMs = new Map<string, number>();
   readonly #returners = new Set<string>();
   #passed: Seat[] = [];
+  #passedWithoutKey = 0;
   #limits = '';
   #number = 0;
   #roundEnd = 0;
@@ -87,12 +88,12 @@ export class MemoryTurns {
     for (const seats of [this.#newcomers, this.#turns, this.#full, this.#later]) seats.delete(key);
   }
 
-  /** The score of a message that comes back from a worker. */
-  scoreIfBack(message: Pick<Entry, 'id' | 'retries'>): number | undefined {
+  /** The former place of a message that comes back from a worker. */
+  placeIfBack(message: Pick<Entry, 'id' | 'retries'>): Place | undefined {
     const place = this.#taken.get(attemptOf(message));
     if (place === undefined || this.#around.isHeld(place.tag)) return undefined;
     this.#returners.add(place.worker);
-    return place.score;
+    return place;
   }
 
   /** Frees the places whose messages have left their books, and calls `left` for each. */
@@ -123,11 +124,11 @@ export class MemoryTurns {
   takeTurn(taker: Pick<Place, 'worker' | 'tag'>, mayRun: (text: string) => boolean): Entry | undefined {
     for (let seat = this.nextSeat(); seat !== undefined; seat = this.nextSeat()) {
       seat.seats.delete(seat.key);
-      const [first, second] = this.lineOf(seat.key);
+      const [first, second] = this.lineOf(seat.key).slice(seat.key === noKey ? this.#passedWithoutKey : 0);
       if (first === undefined || this.#isHeldBack(seat.key)) continue;
       const [entry, score] = first;
       if (!mayRun(entry.text)) {
-        this.#passed.push(seat);
+        this.#pass(seat, second?.[1]);
         continue;
       }
       if (seat.score % RANK > this.#roundEnd) this.#roundEnd = this.#number;
@@ -142,6 +143,7 @@ export class MemoryTurns {
   finish(): void {
     for (const { seats, key, score } of this.#passed) seats.set(key, score);
     this.#passed = [];
+    this.#passedWithoutKey = 0;
   }
 
   startsWithin(withinMs: number): number {
@@ -178,6 +180,13 @@ export class MemoryTurns {
     const ahead = rankOf(fresh.score) - rankOf(old.score);
     const onlyOldIsDue = fresh.score % RANK > this.#roundEnd && old.score % RANK <= this.#roundEnd;
     return ahead > 0 || (ahead === 0 && onlyOldIsDue) ? old : fresh;
+  }
+
+  #pass(seat: Seat, nextScore: number | undefined): void {
+    if (seat.key !== noKey || this.#passedWithoutKey === 0) this.#passed.push(seat);
+    if (seat.key !== noKey || nextScore === undefined) return;
+    this.#passedWithoutKey += 1;
+    this.#seat(this.#turns, noKey, nextScore);
   }
 
   #isHeldBack(key: string): boolean {

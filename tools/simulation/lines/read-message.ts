@@ -2,6 +2,8 @@ import { createHash } from 'node:crypto';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { yieldedHeader } from '#core/celery/redelivery.ts';
+import { deathsHeader } from '#core/celery/task-message.ts';
 import type { KeyPath, KeyRules, UniqueRule } from '#core/traffic/key-rules.ts';
 
 export const noKey = '';
@@ -36,6 +38,19 @@ export function readMessage(text: string, rules: KeyRules): ReadMessage {
   if (rule === undefined || equal === undefined) return read;
   const name = createHash('sha1').update(JSON.stringify([task, key]) + canonical(equal));
   return { ...read, call: { name: name.digest('hex'), rule } };
+}
+
+/** Whether a message keeps the score that it had before a worker took it, and whether it goes before all others. */
+export function wayBack(
+  text: string,
+  key: string,
+  before: { readonly score: number; readonly tag: string } | undefined,
+): { readonly score?: number; readonly isFirst: boolean } {
+  if (before === undefined) return { isFirst: false };
+  const { headers } = JSON.parse(text) as { readonly headers: Readonly<Record<string, unknown>> };
+  const isYielded = headers[yieldedHeader] === before.tag;
+  const isRequeued = headers['redelivered'] === true && (isYielded || !(deathsHeader in headers));
+  return isRequeued || (isYielded && key === noKey) ? { isFirst: false } : { score: before.score, isFirst: !isYielded };
 }
 
 function keyOf(value: unknown): string {

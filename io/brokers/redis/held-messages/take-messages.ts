@@ -58,6 +58,7 @@ interface Facts {
   readonly suspects?: readonly { readonly at: number; readonly death: string; readonly atOnce: number }[];
   readonly withdrawn?: readonly number[];
   readonly lined?: readonly number[];
+  readonly keys?: readonly (string | false)[];
   readonly againMs?: number;
   readonly limited?: readonly (Left & { readonly queue: string })[];
   readonly weights?: readonly { readonly queue: string; readonly weight: number }[];
@@ -87,6 +88,7 @@ export class RedisClaims {
       rules: keys.traffic,
       void: keys.void(incarnation),
       bells: keys.bell(''),
+      wantsKeys: true,
     });
   }
 
@@ -133,7 +135,10 @@ function claimedOf(deliveries: Delivery[], facts: Facts): Claimed {
     if (delivery !== undefined) deliveries[at] = { ...delivery, ...fields };
   };
   for (const at of facts.withdrawn ?? []) add(at, { isWithdrawn: true });
-  for (const at of facts.lined ?? []) add(at, { isLined: true });
+  facts.lined?.forEach((at, index) => {
+    const line = facts.keys?.[index];
+    add(at, typeof line === 'string' ? { isLined: true, line } : { isLined: true });
+  });
   for (const { at, ...suspicion } of facts.suspects ?? []) add(at, { suspicion });
   return {
     deliveries,

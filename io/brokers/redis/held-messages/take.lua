@@ -11,6 +11,7 @@
 --   worker.takesTurns  optional: one message of each queue in turn, as kombu takes them. Otherwise all of the first
 --   worker.mostBytes   optional: no further message is taken once the answer is so long
 --   worker.parks       optional: RabbitMQ is the broker, so the answer has `parking`
+--   worker.wantsKeys   optional: the answer has `keys`
 --   request.queues     in the order in which they are served
 --   request.steps      the endings of a queue's lists, the most urgent first
 --   request.first      the number in the first tag
@@ -30,6 +31,7 @@
 --   limited     [{queue, count, againMs, hasMessages}]: how many tasks may still begin, and if none, when to look again
 --   weights     [{queue, weight}]
 --   lined       [at] of the messages that come from the lines of a queue with `perKey` or `unique`
+--   keys        for each of those its key, or false if it was merged
 --   parking     [{queue, listens}] for each such queue: whether to take its messages from RabbitMQ, for `park.lua`
 --   againMs     with such a queue: ask again after this time, or when a task has ended, even if no list gets a message
 
@@ -85,16 +87,22 @@ local function lookIntoLists(queue)
 end
 local time = hasRules and redis.call('TIME')
 -- The lines of a queue stand for all its lists, in the step of their next message.
-local function lookIntoLines(queue)
-  local lines = openLines(worker.lists, queue.name, queue.rule, time)
-  lines.tend(request.steps, book .. '\n' .. worker.tagHead)
-  queue.lines = lines
+-- Returns whether that step comes after `step`.
+local function placeLines(queue, step)
+  local lines = queue.lines
   local rank, s = lines.nextRank(), 1
   if not rank then return end
   while s < #request.steps and tonumber(string.match(request.steps[s + 1], '%d$') or 0) <= rank do s = s + 1 end
+  if s <= step then return end
   listsByStep[s], isAnyFilled = listsByStep[s] or {}, true
   local number = (s - 1) * #request.queues + queue.number
-  table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number})
+  table.insert(listsByStep[s], {key = lines.base, lines = lines, queue = queue, left = math.huge, number = number, step = s})
+  return true
+end
+local function lookIntoLines(queue)
+  queue.lines = openLines(worker.lists, queue.name, queue.rule, time)
+  queue.lines.tend(request.steps, book .. '\n' .. worker.tagHead)
+  placeLines(queue, 0)
 end
 for q, name in ipairs(request.queues) do
   local queue = {name = name, number = q - 1, waiting = 0, tags = {}, merged = 0}
@@ -160,15 +168,22 @@ end
 
 --include suspects.lua
 
+-- Each merged message gets a copy of a result, which may be long.
+local MOST_MERGED_BYTES = 4 * 1024 * 1024
+
 local function takeFromLines(list, share)
   local before = taken
   local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
   while not list.isClosed and taken - before < share and roomLeft() > 0 do
     local tag = nextTag(list.queue)
-    local text, isMerged = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
+    local text, key = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
     if not text then break end
     note('lined', taken)
-    take(list, text, tag, isMerged)
+    if worker.wantsKeys then note('keys', key or false) end
+    take(list, text, tag, not key)
+    -- Other queues may have something more urgent than the next message here.
+    if #queues > 1 and roomLeft() > 0 and placeLines(list.queue, list.step) then list.isClosed = true end
+    if not key and bytes > MOST_MERGED_BYTES then list.isClosed = true end
   end
   return taken - before
 end
