@@ -110,6 +110,11 @@ export const taskQueueReasons = {
     'The queue can be used, and RabbitMQ has it with other arguments than queueArguments, maxPriority and queueType say. The message names one.',
   TasksLeftBehind:
     'The queue can be used, and tasks wait where it was before its connection or queueName changed. No pool serves them there.',
+  KeyRulesNotKept:
+    'The queue can be used, and has perKey or unique, which only workers of a WorkerPool keep. No pool serves it.',
+  KeyNotFound: 'The queue can be used, and none of its many parked tasks has the key that perKey names.',
+  ParkedWithoutPool:
+    'Tasks are parked in Redis for perKey or unique, and no WorkerPool serves the queue any more. Nobody else finds them there.',
   RedisMayEvict:
     'The queue can be used, and a Redis of its connection deletes keys when its memory is full. Set maxmemory-policy to noeviction.',
   KeysEvicted:
@@ -184,6 +189,8 @@ export const workerPoolReadyReasons = {
   QueueIsStream: 'A queue of a Celery pool is a stream of RabbitMQ, which cannot hold tasks. The pods wait.',
   WorkerNotOnline:
     'A pod runs, and no worker in it has come online for a minute: the image is not made FROM the Arpeggio worker image, say.',
+  WorkersTooOld:
+    'One of its queues has perKey or unique, and its workers are from before 0.4.0, so they take nothing from that queue.',
   AnnotationNotAllowed: 'spec.podAnnotations has an annotation that the administrator did not allow.',
   LabelNotAllowed: 'spec.podLabels has a label that the administrator did not allow.',
   SideContainerFailing: 'A sidecar or an init container cannot start or keeps failing; the message names it.',
@@ -242,17 +249,6 @@ export const settingsSafeReasons = {
   SettingsReplaced: 'Nothing is unsafe. The pool replaces settings of the app; the message names them.',
 } as const;
 
-/** Reasons of the condition BeatSending of a WorkerPool with celery.beat. */
-export const beatSendingReasons = {
-  Sending: 'A pod sends the schedule. The message names an entry that cannot be sent or whose task keeps failing.',
-  OldPodSends: 'A pod sends the schedule, and the pod that should replace it cannot run. The message says why.',
-  BeatStarting: 'No pod sends the schedule yet. Entries that are due wait for it.',
-  BeatCannotRun: 'No pod sends the schedule, and none can start. The message says why.',
-  BrokerRefuses: 'A due task waits, because the broker is away or does not take it.',
-  SentByOtherPool: 'Another pool on the connection has the same celery.app and celery.beat, and its pod sends.',
-  BeatUnknown: 'It is not known: the Redis that has the state of the schedule does not answer.',
-} as const;
-
 /** Reasons of a WorkerPool's last decision about its number of pods. */
 export const scalingDecisionReasons = {
   Fixed: 'replicas says so.',
@@ -276,6 +272,5 @@ export type WorkflowEventReason = keyof typeof workflowEventReasons;
 export type TaskQueueReason = keyof typeof taskQueueReasons;
 export type MessagesKeptReason = keyof typeof messagesKeptReasons;
 export type WorkerPoolReadyReason = keyof typeof workerPoolReadyReasons;
-export type BeatSendingReason = keyof typeof beatSendingReasons;
 export type SettingsSafeReason = keyof typeof settingsSafeReasons;
 export type PodsSchedulableReason = keyof typeof podsSchedulableReasons;

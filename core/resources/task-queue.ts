@@ -179,6 +179,11 @@ export const taskQueueStatusSchema = z
       .describe(
         'With perKey or unique: how many of the waiting messages are sorted by key in Redis, merged ones included. Absent while it is not known.',
       ),
+    startable: count()
+      .exactOptional()
+      .describe(
+        'How many of the parked tasks their keys let begin within 10 s. With more than 100 keys it is an estimate.',
+      ),
     merged: count()
       .exactOptional()
       .describe('With unique: how many calls were merged into others since the queue got its rules.'),

@@ -44,6 +44,7 @@ export function setClusterGauges(
   set: SetGauge,
 ): void {
   for (const queue of taskQueues) setQueueGauges(queue, nowMs, set);
+  for (const queue of taskQueues) setParkedGauges(queue, set);
   for (const pool of workerPools) setPoolGauges(pool, set);
   for (const pool of workerPools) setBeatGauge(pool, set);
   for (const pool of workerPools) setPodStartGauge(pool, set);
@@ -69,6 +70,13 @@ function setQueueGauges({ metadata, spec, status = {} }: TaskQueue, nowMs: numbe
   set('arpeggio_queue_paused', of, spec.paused === true ? 1 : 0);
   for (const { type, status: word } of conditions ?? [])
     set('arpeggio_queue_condition', { ...of, condition: type }, truthOf(word));
+}
+
+function setParkedGauges({ metadata: { namespace, name: queue }, status = {} }: TaskQueue, set: SetGauge): void {
+  const { parked, startable } = status;
+  if (parked === undefined || startable === undefined) return;
+  set('arpeggio_queue_parked', { namespace, queue, state: 'startable' }, startable);
+  set('arpeggio_queue_parked', { namespace, queue, state: 'blocked' }, parked - startable);
 }
 
 /** A status shows the depth only while it can be read. A queue without a status says nothing yet. */

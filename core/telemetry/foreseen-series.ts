@@ -17,9 +17,10 @@ const workflowEnds = ['succeeded', 'failed', 'cancelled', 'deadlineexceeded', 'i
 
 /** Prometheus sees no increase in a series that begins with its first event. So each object has its series from the start. */
 export function beginSeries({ taskQueues, workerPools }: ClusterObjects, begin: BeginSeries): void {
-  for (const { metadata } of taskQueues) {
+  for (const { metadata, spec } of taskQueues) {
     const of = { namespace: metadata.namespace, queue: metadata.name };
     begin('arpeggio_engine_dispatch_total', of);
+    if (spec.unique !== undefined) begin('arpeggio_queue_merged_total', of);
     for (const outcome of taskOutcomes) begin('arpeggio_tasks_total', { ...of, outcome });
   }
   for (const namespace of new Set(taskQueues.map(({ metadata }) => metadata.namespace)))

@@ -1,5 +1,6 @@
 import { aheadMetrics } from './ahead-metrics.ts';
 import { costMetrics } from './cost-metrics.ts';
+import { keyMetrics } from './key-metrics.ts';
 import { scheduleMetrics } from './schedule-metrics.ts';
 import { cacheMetrics } from './cache-metrics.ts';
 
@@ -66,6 +67,7 @@ export const metrics = {
     labels: ['namespace', 'queue', 'state'],
     help: 'Tasks of a queue, as its status shows them. `waiting`: in the broker. `held`: due, and kept back until workers are near. `in_flight`: at workers. `scheduled`: their time has not come. `dead`: dead letters. Absent while unknown.',
   },
+  ...keyMetrics,
   arpeggio_queue_oldest_age_seconds: {
     type: 'Gauge',
     labels: ['namespace', 'queue'],

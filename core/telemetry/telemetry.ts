@@ -39,6 +39,8 @@ export interface Telemetry {
   statusWritten(namespace: string, status: WorkflowStatus, earlier: WorkflowStatus | undefined): void;
   /** The depths of the queues of one connection were read. */
   depthsRead(namespace: string, seconds: number): void;
+  /** So many calls in a TaskQueue were merged into equal ones. */
+  callsMerged(queue: NamespacedName, count: number): void;
   /** A Workflow ended in this state, `seconds` after its begin. */
   workflowEnded(namespace: string, state: string, seconds: number): void;
   /** Workers of a pool reported what they did since their last report. */
@@ -72,6 +74,7 @@ export const noTelemetry: Telemetry = {
   cacheUsed: ignored,
   statusWritten: ignored,
   depthsRead: ignored,
+  callsMerged: ignored,
   workflowEnded: ignored,
   workDone: ignored,
   poolScaled: ignored,

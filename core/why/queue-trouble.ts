@@ -3,12 +3,13 @@ import { describeCommand, patchCommand } from './commands.ts';
 import { leftBehindText } from './left-behind.ts';
 import { conditionOf, type Cause, type QueueSeen } from './why.ts';
 
-/** With these reasons a queue is not ready, but workers still take the tasks that are in it. */
+/** With these reasons a queue is not ready, but its connection works. */
 const stillServed: ReadonlySet<string> = new Set<TaskQueueReason>([
   'QueueFull',
   'RouteConflict',
   'TakenByWorkers',
   'QueueNameTaken',
+  'ParkedWithoutPool',
 ]);
 
 export function connectionTrouble(queue: QueueSeen): Cause | undefined {

@@ -58,7 +58,12 @@ function heldCanvases(queue: QueueSeen): readonly Trouble[] {
   return [bound.cause === 'MaxRunning' ? { ...troubleOf(bound), level: 'Warning' } : troubleOf(bound)];
 }
 
-const warnings: ReadonlySet<string | undefined> = new Set<TaskQueueReason>(['RedisMayEvict', 'QueueArgumentsDiffer']);
+const warnings: ReadonlySet<string | undefined> = new Set<TaskQueueReason>([
+  'RedisMayEvict',
+  'QueueArgumentsDiffer',
+  'KeyRulesNotKept',
+  'KeyNotFound',
+]);
 const badThoughReady: ReadonlySet<string> = new Set<TaskQueueReason>(['KeysEvicted', 'WorkerPoolStuck']);
 const ofRedis: ReadonlySet<string | undefined> = new Set<TaskQueueReason>(['RedisMayEvict', 'KeysEvicted']);
 

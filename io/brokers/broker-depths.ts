@@ -46,6 +46,10 @@ export interface LinesDepth extends Pick<LinesReading, 'parked' | 'unsorted' | '
   readonly fullKeys: number;
   /** Whether merged messages have their outcome, and wait for a worker to end them. `startable` counts them as one. */
   readonly hasMerged: boolean;
+  /** How many parked messages have no key, or none that can be read. */
+  readonly keyless?: number;
+  /** The parked messages have as many bytes as `maxParked` allows. */
+  readonly isFull?: true;
   /** The operator cannot park the messages that wait in RabbitMQ, so a worker has to. */
   readonly needsWorker?: true;
 }

@@ -86,12 +86,12 @@ export interface Broker {
   /** The number of waiting messages, by queue. A queue that does not exist has none. */
   waiting(queues: readonly string[]): Promise<ReadonlyMap<string, number>>;
   /**
-   * Returns those of the ids whose message waits in the queue or the schedule, or was claimed by a worker. Returns all
+   * Returns those of the ids whose message waits in the queue, its lines or the schedule, or was claimed by a worker. Returns all
    * of them if a priority list is too long to be read whole (10,000 messages, 64 MiB).
    */
   find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>>;
   /**
-   * Removes the waiting and the scheduled messages with these ids and returns the ids that it removed. Claimed messages
+   * Removes the waiting, parked and scheduled messages with these ids and returns the ids that it removed. Claimed messages
    * stay with their workers.
    *
    * If a priority list is too long to be read whole (10,000 messages, 64 MiB), the ids that were not found are marked,

@@ -158,6 +158,10 @@ export class PrometheusMetrics implements Telemetry {
     this.#observe('arpeggio_broker_poll_seconds', { namespace }, seconds);
   }
 
+  callsMerged({ namespace, name: queue }: NamespacedName, count: number): void {
+    this.#count('arpeggio_queue_merged_total', { namespace, queue }, count);
+  }
+
   workflowEnded(namespace: string, state: string, seconds: number): void {
     const labels = { namespace, outcome: state.toLowerCase() };
     this.begin('arpeggio_workflow_duration_seconds', labels);

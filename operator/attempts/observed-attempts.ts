@@ -120,11 +120,11 @@ function busyPodsIn(leases: readonly WorkerLease[]): ReadonlySet<string> {
   return uids;
 }
 
-/** The estimate holds only if every taken message is counted, and none overtakes others by its priority. */
+/** The estimate holds only if every taken message is counted, and none overtakes others by its priority or key. */
 function showTo(waits: QueueWaits, queue: string, reading: DepthReading, atMs: number): void {
-  const { takenEver, servedElsewhere, lists } = reading;
+  const { takenEver, servedElsewhere, lists, lines } = reading;
   const [waiting, taken] = [reading.waiting.get(queue) ?? 0, takenEver?.get(queue)];
-  const isOutOfOrder = [servedElsewhere, lists].some((each) => each?.has(queue));
+  const isOutOfOrder = [servedElsewhere, lists, lines].some((each) => each?.has(queue));
   if (waiting > 0 && (taken === undefined || isOutOfOrder)) waits.loseSight(atMs);
   else waits.see({ atMs, waiting, taken: taken ?? 0 });
 }

@@ -1,6 +1,6 @@
 import { cutText } from '#core/base/cut-text.ts';
 import type { BeatReading, BeatStatus } from '#core/resources/beat-status.ts';
-import type { BeatSendingReason } from '#core/resources/reasons.ts';
+import type { BeatSendingReason } from '#core/resources/beat-sending-reasons.ts';
 import { failedEntriesText } from '#core/why/beat-trouble.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PoolReadyFacts } from './pool-ready-facts.ts';

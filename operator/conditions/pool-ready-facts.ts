@@ -19,6 +19,8 @@ export interface PoolReadyFacts {
   readonly problem?: PoolProblem;
   /** Why the API server refuses the Deployment's pods. */
   readonly podsRefused?: string;
+  /** The wire name of a queue whose rules by key its workers do not know. */
+  readonly tooOldFor?: string;
   readonly pods: readonly PodFacts[];
   readonly replicas: number;
   readonly readyReplicas: number;

@@ -19,6 +19,7 @@ const checks: readonly Check[] = [
   imageIsUnfit, // Before the next two, which say less.
   containerCannotBeMade,
   containerCrashes,
+  workersAreTooOld,
 ];
 
 /** The first problem that keeps a pool from matching its spec and does not pass by itself. */
@@ -119,6 +120,16 @@ function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
     lastEnd === undefined || lastEnd.message === '' ? '' : `, saying: ${cutText(lastWords(lastEnd.message), 300)}`;
   const message = `the worker in pod ${name} ${ended}${last} (${times})${likelyCause(pod, facts)}; see kubectl logs -n ${namespace} ${name} --previous`;
   return { reason: 'ContainerCrashing', message };
+}
+
+function workersAreTooOld({ tooOldFor, runtime, image }: PoolReadyFacts): PoolProblem | undefined {
+  if (tooOldFor === undefined) return undefined;
+  const wayOut =
+    runtime === 'Celery'
+      ? 'Its pods are being replaced by ones with the new launcher, and finish their tasks first'
+      : `Build ${image} again FROM the worker image of 0.4.0 or later, or remove the rules`;
+  const message = `the queue ${tooOldFor} has perKey or unique, and the workers are from before 0.4.0, so they take nothing from it. ${wayOut}`;
+  return { reason: 'WorkersTooOld', message };
 }
 
 /** A worker that was asked to stop ends with one of these, or is killed. */

@@ -1,6 +1,7 @@
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import type { RouteConflict } from '#core/routing/route-conflicts.ts';
 import type { Verdict } from './condition-list.ts';
+import type { KeyRulesTrouble } from './key-rules-kept.ts';
 
 /** The facts that decide whether a TaskQueue can be used. */
 export interface TaskQueueFacts {
@@ -27,6 +28,7 @@ export interface TaskQueueFacts {
   readonly difference?: string;
   /** What loses work although the queue can be used, the worst first. */
   readonly warnings?: readonly { readonly reason: TaskQueueReason; readonly message: string }[];
+  readonly keyRulesTrouble?: KeyRulesTrouble;
   /** A WorkerPool whose workers cannot keep the weight of the queue on its broker. */
   readonly ignoresWeight?: { readonly pool: string; readonly brokerName: string };
   /** No worker takes the waiting messages, and no WorkerPool serves the queue. */
@@ -57,6 +59,13 @@ export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined 
       `${queueName} is full and refuses messages; ${wait}: add workers, or raise its x-max-length`,
     );
   }
+  return judgeOpen(facts);
+}
+
+/** Judges a queue that takes messages. */
+function judgeOpen(facts: TaskQueueFacts): Verdict {
+  const { queueName, connection, keyRulesTrouble } = facts;
+  if (keyRulesTrouble?.reason === 'ParkedWithoutPool') return notReady(keyRulesTrouble.reason, keyRulesTrouble.message);
   if (facts.isPaused === true) {
     const pause = `nothing is taken from ${queueName} of connection ${connection} until spec.paused is false or absent; what runs goes on`;
     return withWarnings({ type: 'Ready', status: 'True', reason: 'Paused', message: pause }, facts);
@@ -65,7 +74,8 @@ export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined 
 }
 
 /** Another trouble keeps its reason, because `why` and the Workflows of the queue go by it. */
-function withWarnings(verdict: Verdict, { warnings = [] }: TaskQueueFacts): Verdict {
+function withWarnings(verdict: Verdict, { warnings: others = [], keyRulesTrouble }: TaskQueueFacts): Verdict {
+  const warnings = keyRulesTrouble === undefined ? others : [...others, keyRulesTrouble];
   const [worst] = warnings;
   if (worst === undefined) return verdict;
   const message = [verdict, ...warnings].map((each) => each.message).join('; ');

@@ -57,12 +57,12 @@ export function changedQueues(before: DepthReading | undefined, after: DepthRead
 }
 
 function isAlike(queue: string, before: DepthReading, after: DepthReading): boolean {
-  const [one, other] = [before, after].map(({ waiting, held, scheduled, schedule, dead, full, rules }) => {
+  const [one, other] = [before, after].map(({ waiting, held, scheduled, schedule, dead, full, rules, lines }) => {
     const rule = rules?.get(queue);
     // Pods for the next task have to start in time, although nothing else happens on the queue.
     const isSoon = isNextSoon(rule?.nextInMs ?? 0);
     const counts = [waiting, held, scheduled, schedule?.counts, dead].map((each) => each?.get(queue));
-    return [...counts, full?.has(queue) ?? false, rule?.text, isSoon];
+    return [...counts, full?.has(queue) ?? false, rule?.text, isSoon, JSON.stringify(lines?.get(queue))];
   });
   return one?.every((value, at) => value === other?.[at]) === true;
 }

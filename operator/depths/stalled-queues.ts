@@ -1,5 +1,6 @@
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import type { DepthReading } from './depth-reading.ts';
+import { waitingForWorkers } from './keyed-queues.ts';
 
 /** A busy Celery worker may take no message for this long, between two tasks. */
 const stalledAfterMs = 10_000;
@@ -21,7 +22,8 @@ interface Wait extends StalledQueue {
 
 /**
  * Finds queues with waiting messages from which no worker has taken any for ten seconds. No Arpeggio worker has claimed
- * one, and their number did not change in that time; afterwards it may grow.
+ * one, and their number did not change in that time; afterwards it may grow. Messages that wait for their key stall no
+ * queue.
  */
 export class StalledQueues {
   readonly #nowMs: () => number;
@@ -67,7 +69,8 @@ export class StalledQueues {
     return () => this.#listeners.delete(listener);
   }
 
-  #look(ref: ConnectionRef, { waiting, taken }: DepthReading): void {
+  #look(ref: ConnectionRef, reading: DepthReading): void {
+    const { waiting, taken } = reading;
     const key = connectionKeyOf(ref);
     const before = this.#waits.get(key);
     const held = new Set(taken?.flatMap(({ queue, count }) => (count > 0 ? [queue] : [])));
@@ -75,7 +78,7 @@ export class StalledQueues {
     this.#waits.set(key, waits);
     for (const [queueName, count] of waiting) {
       const known = before?.get(queueName);
-      const isWaiting = count > 0 && taken !== undefined && !held.has(queueName);
+      const isWaiting = waitingForWorkers(reading, queueName) > 0 && taken !== undefined && !held.has(queueName);
       const goesOn = isWaiting && known !== undefined && doesGoOn(known, count);
       if (isWaiting) waits.set(queueName, goesOn ? known : this.#begun({ ref, queueName }, before === undefined));
       this.#judge(waits.get(queueName), known, count);

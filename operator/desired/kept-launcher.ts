@@ -10,7 +10,8 @@ export const podsAnnotation = 'arpeggio.dev/pods';
 
 /**
  * Keeps the launcher of existing Celery pods while they work. A new release of the operator often brings a new launcher,
- * and nothing else that would replace the pods. They get it when they are idle, or when the pool changes.
+ * and nothing else that would replace the pods. They get it when they are idle or too old for the rules of a queue, or
+ * when the pool changes.
  *
  * A launcher that this operator does not understand is replaced at once.
  */

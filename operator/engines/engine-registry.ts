@@ -1,6 +1,7 @@
 import type { Timers } from '#core/base/timers.ts';
 import { connectionKeyOf, type ConnectionRef, type OpenConnection } from '../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
+import { linesFactsOf, waitingForWorkers } from '../depths/keyed-queues.ts';
 import type { RunDriver } from '../runs/driver/run-driver.ts';
 import { RevokedIds } from '../runs/given-ids/revoked-ids.ts';
 import type { RememberedRun } from '../runs/recovery/recovery.ts';
@@ -20,6 +21,7 @@ export interface EngineRegistryOptions extends EngineOnRedisOptions {
   readonly timers: Timers;
 }
 
+type Reading = Pick<DepthReading, 'waiting' | 'held' | 'lines' | 'rules'>;
 type OpenListener = (connection: OpenConnection, engine: RunEngine) => void;
 
 /** One engine for each open connection. A connection that was opened anew gets a new engine, and its runs begin again. */
@@ -28,6 +30,8 @@ export class EngineRegistry {
   readonly #engines = new Map<OpenConnection, { readonly engine: RunEngine; isOpen: boolean }>();
   /** The connection of each name that got an engine last. Every reading of depths asks by name. */
   readonly #latest = new Map<string, OpenConnection>();
+  /** A new engine has to know the queues with lines before it sends anything. */
+  readonly #readings = new WeakMap<OpenConnection, Reading>();
   readonly #listeners = new Set<OpenListener>();
   /** What closed engines knew of their runs, by UID. It is kept because a server that comes back may have lost data. */
   readonly #remembered = new Map<string, RememberedRun>();
@@ -113,10 +117,11 @@ export class EngineRegistry {
    * engine is opened even if no Workflow asks for one, for example because the Workflows were deleted. Otherwise those
    * messages would count as demand for ever.
    */
-  see(connection: OpenConnection, { waiting, held }: Pick<DepthReading, 'waiting' | 'held'>): void {
+  see(connection: OpenConnection, reading: Reading): void {
     const entry = this.#engines.get(connection);
-    if (entry?.isOpen === true) entry.engine.noteWaiting(waiting);
-    if (entry === undefined && [...held.values()].some((count) => count > 0)) this.#open(connection);
+    this.#readings.set(connection, reading);
+    if (entry?.isOpen === true) show(entry.engine, reading);
+    if (entry === undefined && [...reading.held.values()].some((count) => count > 0)) this.#open(connection);
   }
 
   /** Calls `listener` each time an engine has opened. The runs of its connection may then begin. */
@@ -145,6 +150,8 @@ export class EngineRegistry {
       () => {
         entry.isOpen = true;
         if (this.#engines.get(connection) !== entry) return;
+        const reading = this.#readings.get(connection);
+        if (reading !== undefined) show(engine, reading);
         for (const listener of this.#listeners) listener(connection, engine);
       },
       (error: unknown) => {
@@ -155,4 +162,10 @@ export class EngineRegistry {
     );
     return entry;
   }
+}
+
+function show(engine: RunEngine, reading: Reading): void {
+  const lines = linesFactsOf(reading);
+  const byKey = [...lines.keys()].map((queue) => [queue, waitingForWorkers(reading, queue)] as const);
+  engine.noteWaiting(byKey.length === 0 ? reading.waiting : new Map([...reading.waiting, ...byKey]), lines);
 }

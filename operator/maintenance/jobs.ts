@@ -1,6 +1,7 @@
 import { answerUnknownTasks } from './answer-unknown-tasks.ts';
 import { checkValueStore } from './check-value-store.ts';
 import { copyPastRuns } from './copy-past-runs.ts';
+import { countMergedCalls } from './count-merged-calls.ts';
 import { deleteStaleValues } from './delete-stale-values.ts';
 import { dropOldDeadLetters } from './drop-old-dead-letters.ts';
 import { findSilentWorkers } from './find-silent-workers.ts';
@@ -17,6 +18,7 @@ import { releaseDueMessages } from './release-due-messages.ts';
 import { rememberQueues } from './remember-queues.ts';
 import { returnLostMessages } from './return-lost-messages.ts';
 import { stopUnwantedTasks } from './stop-unwanted-tasks.ts';
+import { tendLines } from './tend-lines.ts';
 import { unregisterLostDataApi } from './unreachable-data-api.ts';
 
 /** Everything that a leader does in the background. The jobs see each reading in this order, and before the controllers. */
@@ -31,6 +33,8 @@ export const jobs = {
   answerUnknownTasks,
   readdressStalled,
   releaseDueMessages,
+  tendLines,
+  countMergedCalls,
   readQueueFacts,
   checkValueStore,
   deleteStaleValues,

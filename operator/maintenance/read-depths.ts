@@ -2,6 +2,7 @@ import { defined } from '#core/base/defined.ts';
 import type { OpenConnection } from '../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import type { DepthChange } from '../depths/depths.ts';
+import { hasNewUnsorted } from '../depths/keyed-queues.ts';
 import { wireNamesOf } from '../observed/routed-queue.ts';
 import type { Job, JobDeps } from './job.ts';
 
@@ -10,6 +11,8 @@ const freeConnections = 10;
 /** The same for an idle connection with more queues than this. A reading costs time for each of them. */
 const freeQueues = 250;
 const idleAfterMs = 5_000;
+/** By then `tendLines` has sorted the first messages, for which a pool at zero needs a pod. */
+const sortedAfterMs = 25;
 
 /** Reads the depths of a connection's queues, with one request. */
 export const readDepths: Job = (deps) => {
@@ -22,7 +25,9 @@ export const readDepths: Job = (deps) => {
       open += 1;
       const run = async (): Promise<number> => {
         try {
-          note(depths, await read(connection, deps));
+          const [before, reading] = [depths.get(ref), await read(connection, deps)];
+          note(depths, reading);
+          if (hasNewUnsorted(before, reading)) return sortedAfterMs;
         } catch (err) {
           // The connection registry replaces a broken connection. A refusal, for lack of memory or rights, may pass.
           log.debug({ ...ref, err }, 'the depth of queues could not be read');

@@ -34,7 +34,7 @@ export const releaseDueMessages: Job = (deps) => ({
 });
 
 /** Turns the schedule of each queue on or off, as its TaskQueue says. */
-async function turn(off: ReadonlySet<string>, scope: JobScope, { remembered }: JobDeps): Promise<void> {
+async function turn(off: ReadonlySet<string>, scope: JobScope, { remembered, depths }: JobDeps): Promise<void> {
   const { broker, ref } = scope.connection;
   const [{ queues: known, retired }, queues] = [remembered.of(ref), scope.queues()];
   const present = new Set(queues.map(wireNameOf));
@@ -52,6 +52,8 @@ async function turn(off: ReadonlySet<string>, scope: JobScope, { remembered }: J
     // Only once: a TaskQueue of another connection to the same Redis may want it on.
     if (!retired.has(queue)) await broker.schedule.turn(queue, false);
     retired.add(queue);
+    // Its connection has to stay open until `tendLines` has returned the parked messages.
+    if (depths.get(ref)?.linedQueues?.has(queue) === true) continue;
     if ((await broker.contentsOf(queue).waiting.countScheduled()) > 0) continue;
     known.delete(queue);
     retired.delete(queue);

@@ -6,7 +6,7 @@ const AFTER_FAILURE_MS = 10_000;
 /** Keeps the names of the queues in a ConfigMap, for the next operator. */
 export const rememberQueues: Job = (deps) => {
   const { remembered, share, config, log, term } = deps;
-  const message = `the names of queues could not be kept in ConfigMap ${placeOf(config).name}, so a TaskQueue that is deleted while no operator runs may leave scheduled messages in Redis; trying again`;
+  const message = `the names of queues could not be kept in ConfigMap ${placeOf(config).name}, so a TaskQueue that is deleted while no operator runs may leave scheduled or parked messages in Redis; trying again`;
   let hasWarned = false;
   const run = async (): Promise<number | undefined> => {
     try {

@@ -35,7 +35,7 @@ interface Remembered {
 
 /**
  * The queues whose schedule may have messages, by connection: those that have a TaskQueue, and those that had one until
- * their schedule is empty. The operator may not list Secrets, so without this it would not find a connection whose last
+ * their schedule and their lines are empty. The operator may not list Secrets, so without this it would not find a connection whose last
  * TaskQueue was deleted while no operator ran.
  */
 export class RememberedQueues {

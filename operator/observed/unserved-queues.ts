@@ -21,6 +21,13 @@ export function unservedTaskQueues(
   return poolsServing(reflectors, onWire, names).length > 0 ? [] : names;
 }
 
+export function isServedByPool(
+  reflectors: Pick<Reflectors, 'taskQueues' | 'workerPools'>,
+  onWire: QueueOnWire,
+): boolean {
+  return poolsServing(reflectors, onWire, namesOf(reflectors, onWire)).length > 0;
+}
+
 function namesOf(reflectors: Pick<Reflectors, 'taskQueues'>, { ref, queueName }: QueueOnWire): readonly string[] {
   return queuesOnWire(reflectors, ref, queueName).map(({ metadata }) => metadata.name);
 }

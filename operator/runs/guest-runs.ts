@@ -8,9 +8,6 @@ import type { WatchedDriver } from './run/driven-run.ts';
 import type { SentTimes } from './run/reported-tasks.ts';
 import type { Window } from './window/window.ts';
 
-/** Stands for all guests in the window. They are a team of their own there, and no label of a team has a space. */
-export const guestsInWindow = 'small runs';
-
 /**
  * Runs that somebody else drives beside an engine. They share its window, and hear of their tasks as its own runs do.
  * The small runs are such guests.

@@ -4,7 +4,7 @@ import { foundRun } from './recovery/found-run.ts';
 import { ClientRevokes } from './given-ids/client-revokes.ts';
 import { GivenIds } from './given-ids/given-ids.ts';
 import { translatingPorts } from './given-ids/translating-ports.ts';
-import { guestsInWindow, type GuestRuns, type Host, type PassedOn } from './guest-runs.ts';
+import type { GuestRuns, Host, PassedOn } from './guest-runs.ts';
 import { StoreClock } from './ports/store-clock.ts';
 import { Listening } from './listening.ts';
 import { LiveRun } from './run/live-run.ts';
@@ -20,6 +20,7 @@ import type { RunPorts } from './ports/run-ports.ts';
 import type { RunSettings } from './ports/run-settings.ts';
 import { Shards, shardCount } from './ports/shards.ts';
 import { stoppedBecause } from './driver/stopped-because.ts';
+import { guestsInWindow } from './window/bid.ts';
 import { Window } from './window/window.ts';
 import { stopAll, stopStored } from './stopping/withdraw.ts';
 import { SharedCalls } from './cache/shared-calls.ts';
@@ -232,8 +233,9 @@ export class RunEngine {
     return counts;
   }
 
-  /** Takes in a reading of the broker: for each queue, the messages that no worker has claimed, whoever sent them. */
-  noteWaiting(waiting: ReadonlyMap<string, number>): void {
+  /** Takes in a reading of the broker: for each queue, the messages that wait for a worker, whoever sent them. */
+  noteWaiting(waiting: ReadonlyMap<string, number>, lines: Parameters<Window['noteLines']>[0] = new Map()): void {
+    this.#window.noteLines(lines);
     for (const [queue, count] of waiting) this.#window.noteWaiting(queue, count);
   }
 

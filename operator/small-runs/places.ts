@@ -1,4 +1,4 @@
-import { guestsInWindow } from '../runs/guest-runs.ts';
+import { guestsInWindow } from '../runs/window/bid.ts';
 import type { Window } from '../runs/window/window.ts';
 
 /**

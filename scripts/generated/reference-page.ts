@@ -3,8 +3,8 @@ import { connectionKeys, connectionSecretType } from '#core/connection/connectio
 import { buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { isShapeRule } from '#core/resources/crd/worded-schema.ts';
+import { beatSendingReasons } from '#core/resources/beat-sending-reasons.ts';
 import {
-  beatSendingReasons,
   failureTypes,
   messagesKeptReasons,
   podsSchedulableReasons,

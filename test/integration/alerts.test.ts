@@ -65,6 +65,19 @@ const rows: readonly Row[] = [
     labels: ofQueue,
   },
   {
+    alert: 'ArpeggioTasksWaitLong',
+    fires: {
+      [`arpeggio_queue_oldest_age_seconds{${queue}}`]: '3601x100',
+      [`arpeggio_queue_parked{${queue},state="startable"}`]: '5x100',
+      [`arpeggio_queue_parked{${queue},state="blocked"}`]: '0x100',
+    },
+    silent: {
+      [`arpeggio_queue_oldest_age_seconds{${queue}}`]: '3601x100',
+      [`arpeggio_queue_parked{${queue},state="blocked"}`]: '5x100',
+    },
+    labels: ofQueue,
+  },
+  {
     alert: 'ArpeggioDeadLetters',
     fires: { [`arpeggio_queue_messages{${queue},state="dead"}`]: '1x100' },
     silent: { [`arpeggio_queue_messages{${queue},state="waiting"}`]: '1x100' },
@@ -167,7 +180,7 @@ const rows: readonly Row[] = [
 ];
 
 test('each alert fires when it should, and not beside that', () => {
-  expect(rows.map(({ alert }) => alert)).toEqual(readAlerts().map(({ alert }) => alert));
+  expect([...new Set(rows.map(({ alert }) => alert))]).toEqual(readAlerts().map(({ alert }) => alert));
   const leads = { 'arpeggio_leader{instance="0"}': '1x100' };
   const tests = rows.flatMap(({ alert, fires, silent, labels = {} }) =>
     [true, false].map((isFiring) => {

@@ -214,6 +214,16 @@ describe('a TaskQueue and a WorkerPool', () => {
       spec: { queueType: 'quorum', maxPriority: 9 },
       says: 'maxPriority is for classic queues',
     },
+    ...[
+      { why: 'limits by no key', spec: { perKey: { maxInFlight: 1 } }, says: 'spec.perKey.key: Required' },
+      { why: 'a key that is no path', spec: { perKey: { key: 'tenant' } }, says: 'spec.perKey.key' },
+      { why: 'no place for a key', spec: { perKey: { key: 'task', maxInFlight: 0 } }, says: 'perKey.maxInFlight' },
+      { why: 'a rate of 0 for a key', spec: { perKey: { key: 'task', rateLimit: '0/s' } }, says: 'perKey.rateLimit' },
+      { why: 'a unique task twice', spec: { unique: [{ task: 'a' }, { task: 'a' }] }, says: 'Duplicate value' },
+      { why: 'an unknown keep', spec: { unique: [{ task: 'a', keep: 'last' }] }, says: '"First", "Last"' },
+      { why: 'maxDelay alone', spec: { unique: [{ task: 'a', maxDelay: '1m' }] }, says: 'limits debounce' },
+      { why: 'maxParked without a unit', spec: { maxParked: '100' }, says: 'spec.maxParked' },
+    ].map((row) => ({ ...row, kind: 'TaskQueue' })),
     { why: 'a route twice', kind: 'TaskQueue', spec: { routes: ['a', 'a'] }, says: 'Duplicate value' },
   ])('are refused with $why', async ({ kind, spec, says }) => {
     expect(await kubectl.refused(['create', '-f', '-'], object(kind, 'bad', spec))).toContain(says);

@@ -33,7 +33,7 @@ const notFalse: Readonly<Record<string, Partial<Record<Condition['status'], stri
   'WorkflowTemplate Ready': { True: 'Valid' },
   'CronWorkflow Ready': { True: 'Scheduled Waiting Skipping Stuck Failing Suspended' },
   'TaskQueue Ready': {
-    True: 'Ready Paused NoWorkerPool WorkerPoolStuck ValueStoreUnavailable QueueArgumentsDiffer TasksLeftBehind RedisMayEvict KeysEvicted',
+    True: 'Ready Paused NoWorkerPool WorkerPoolStuck ValueStoreUnavailable QueueArgumentsDiffer TasksLeftBehind KeyRulesNotKept KeyNotFound RedisMayEvict KeysEvicted',
   },
   'TaskQueue MessagesKept': { True: 'Kept', Unknown: 'NoManagement ManagementUnavailable' },
   'TaskQueue TakesCanvases': { True: 'NoneHeld' },

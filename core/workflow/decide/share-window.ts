@@ -43,6 +43,31 @@ export function roomOf(facts: WindowFacts): number {
   return allowed - unclaimedOf(facts) + freeSlots;
 }
 
+/** What is known of a queue with `perKey` or `unique`. */
+export interface LinesFacts {
+  /** With `perKey`. Only the lines know the keys, so a task gets its key's turn only after it is sent. */
+  readonly takesTurns: boolean;
+  /** The parked messages have as many bytes as they may. */
+  readonly isFull: boolean;
+  /** The messages that are not parked yet. */
+  readonly unsorted: number;
+}
+
+/** So many messages of a queue may wait for their keys. Each costs Redis its size, and each sweep looks for it. */
+export const mostParked = 10_000;
+/** So many of them are sent before a reading has shown how large they are. */
+const mostUnsorted = 500;
+
+/**
+ * How many more may be published to a queue with lines, by any run. `mostWaiting` of the facts leaves out the messages
+ * that wait for their key, so these do not fill the usual window.
+ */
+export function roomInLines(facts: WindowFacts, { takesTurns, isFull, unsorted }: LinesFacts): number {
+  if (isFull) return 0;
+  const room = Math.max(roomOf(facts), takesTurns ? mostUnsorted - unsorted : 0);
+  return Math.min(room, mostParked + (facts.slots ?? 0) - facts.inFlight);
+}
+
 /** Somebody who wants places. */
 export interface Claim {
   /** What it has already: messages that wait or run, and places that it was given. */

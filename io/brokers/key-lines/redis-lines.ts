@@ -1,6 +1,7 @@
 import type { Redis } from 'ioredis';
 import { listEndings } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
+import { BrokerKeys } from '../broker-keys.ts';
 import { endUniqueLua, linesByIdLua, tendLinesLua } from '../lua-scripts.ts';
 import { answered } from '../redis/answered.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
@@ -56,6 +57,9 @@ export class RedisLines {
   async #byId(queue: string, todo: 'Find' | 'Remove', ids: readonly string[]): Promise<readonly string[]> {
     const { client, prefix } = this.#options;
     const found: string[] = [];
+    // Most queues have no lines.
+    if (ids.length === 0 || (await answered(client.sismember(new BrokerKeys(prefix).linedQueues, queue))) === 0)
+      return found;
     for (let at = 0; at < ids.length; at += IDS_A_CALL) {
       const args = [prefix, queue, todo, ...ids.slice(at, at + IDS_A_CALL)];
       found.push(...((await answered(byId.run(client, [], args))) as readonly string[]));

@@ -12,6 +12,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { Broker, Publication, WorkerEnd } from '../broker.ts';
 import { BrokerKeys, MARKED_SECONDS, RETIRED_SECONDS } from '../broker-keys.ts';
 import type { Census } from '../census.ts';
+import { RedisLines } from '../key-lines/redis-lines.ts';
 import { messageId, messageStepId } from '../message-text.ts';
 import { answered } from './answered.ts';
 import { CeleryBooks } from './celery-books.ts';
@@ -66,6 +67,7 @@ export class RedisBroker implements Broker {
   readonly #gone: GoneWorkers;
   readonly #books: CeleryBooks;
   readonly #schedule: RedisSchedule;
+  readonly #lines: RedisLines;
 
   constructor({ client, prefix, settleMs, told, lists }: RedisBrokerOptions) {
     this.#client = client;
@@ -75,6 +77,7 @@ export class RedisBroker implements Broker {
     this.#gone = new GoneWorkers(ports);
     this.#books = new CeleryBooks(ports);
     this.#schedule = new RedisSchedule({ client, prefix, lists: this.#lists });
+    this.#lines = new RedisLines({ client, prefix, lists: this.#lists });
     this.#inquiry = new RedisInquiry({ client, prefix, settleMs });
   }
 
@@ -105,16 +108,16 @@ export class RedisBroker implements Broker {
 
   async find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const found = new Set<string>();
-    // Claimed and scheduled messages are searched first and, if ids are missing, again at the end. So a message is found
-    // even if it returns to its list, or is claimed and scheduled, during the search.
-    await this.#findOutsideLists(ids, found);
+    // Parked, claimed and scheduled messages are searched first and, if ids are missing, again at the end. So a message
+    // is found even if it returns to its list, or leaves it, during the search.
+    await this.#findOutsideLists(queue, ids, found);
     for (const list of await this.#lists.filledListsOf(queue)) {
       const { texts, isWhole } = await readList(this.#client, list);
       // Older messages were not read, so no id can be called missing.
       if (!isWhole) return ids;
       for (const text of texts) keepId(text, ids, found);
     }
-    if (found.size < ids.size) await this.#findOutsideLists(ids, found);
+    if (found.size < ids.size) await this.#findOutsideLists(queue, ids, found);
     return found;
   }
 
@@ -124,6 +127,13 @@ export class RedisBroker implements Broker {
     found?: (text: string) => void,
   ): Promise<ReadonlySet<string>> {
     const withdrawn = new Set(await this.#schedule.withdraw(ids));
+    const unpark = async (): Promise<void> => {
+      for (const [id, text] of await this.#lines.withdraw(queue, ids)) {
+        found?.(text);
+        withdrawn.add(id);
+      }
+    };
+    await unpark();
     let areWhole = true;
     for (const list of await this.#lists.filledListsOf(queue)) {
       const { texts, isWhole } = await readList(this.#client, list);
@@ -132,6 +142,8 @@ export class RedisBroker implements Broker {
       for (const { text } of messages) found?.(text);
       for (const id of await this.#remove(list, messages)) withdrawn.add(id);
     }
+    // Messages may have left the lists meanwhile for the lines.
+    await unpark();
     if (areWhole) return withdrawn;
     // A worker of a pool may end a task that is marked, so those that have begun get no mark.
     const begun = new Set<string>();
@@ -210,7 +222,9 @@ export class RedisBroker implements Broker {
     await answered(this.#client.publish(channel, encodeControlRequest(request, randomUUID())));
   }
 
-  async #findOutsideLists(ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
+  async #findOutsideLists(queue: string, ids: ReadonlySet<string>, found: Set<string>): Promise<void> {
+    const missing = [...ids].filter((id) => !found.has(id));
+    for (const id of await this.#lines.find(queue, missing)) found.add(id);
     await this.#findHeld(this.#keys.unacked, ids, found);
     await this.#findInBooks(ids, found);
     for (const id of await this.#schedule.find(ids)) found.add(id);

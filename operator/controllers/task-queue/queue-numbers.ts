@@ -31,10 +31,16 @@ export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSee
     scheduled: scheduledIn(reading, queueName),
     dead: countIn(reading.dead, queueName),
     workers: flow.workers,
+    ...linesIn(reading, queueName, spec),
   });
   // The operator takes canvases itself, and does not count them.
   const isCounted = spec.canvases === undefined && elsewhere === 0;
   return { waiting: waiting + handedOut, held, ...others, ...(isCounted ? movingOf(flow, nowMs) : {}) };
+}
+
+function linesIn({ lines }: DepthReading, queueName: string, { unique = [] }: TaskQueue['spec']): Counted {
+  const { parked, startable, merged } = lines?.get(queueName) ?? {};
+  return defined({ parked, startable, merged: unique.length > 0 ? merged : undefined });
 }
 
 /** Canvases that RabbitMQ has handed to the operator still wait. */

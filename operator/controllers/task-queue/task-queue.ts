@@ -6,6 +6,7 @@ import { wholeSentence } from '#core/why/together.ts';
 import { conditionOf } from '#core/why/why.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { buildConditions, secondsTime } from '../../conditions/condition-list.ts';
+import { findKeyRulesTrouble } from '../../conditions/key-rules-kept.ts';
 import { judgeTakesCanvases } from '../../conditions/takes-canvases.ts';
 import { judgeTaskQueueReady, type TaskQueueFacts } from '../../conditions/task-queue-ready.ts';
 import { type ConnectionFailure, type ConnectionState, failureOf } from '../../connections/connection-state.ts';
@@ -17,6 +18,7 @@ import { isLive, isOlder, queuesOnWire, routedQueueOf, wireNameOf } from '../../
 import { poolsNaming } from '../../observed/serving-pools.ts';
 import { servingWorkers } from '../../observed/serving-workers.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
+import { isServedByPool } from '../../observed/unserved-queues.ts';
 import { countAgainMs, findFormerPlaces, type FormerPlace } from './former-places.ts';
 import { compareAgainMs, PreparedQueues } from './prepared-queues.ts';
 import { countElsewhere, messagesKeptOf, withoutOutdated } from './queue-facts.ts';
@@ -158,11 +160,16 @@ function warningsOf(state: ConnectionState, movedFrom: readonly FormerPlace[]): 
 /** What the broker last told about the queue. */
 function readFactsOf(
   queue: TaskQueue,
-  { depths }: Pick<ControllerDeps, 'depths'>,
-): Pick<TaskQueueFacts, 'isFull' | 'priorityLists'> {
-  const reading = depths.get({ namespace: queue.metadata.namespace, name: queue.spec.connection });
-  const name = wireNameOf(queue);
-  return { isFull: reading?.full?.has(name) ?? false, priorityLists: reading?.lists?.get(name) ?? [] };
+  { depths, reflectors }: Pick<ControllerDeps, 'depths' | 'reflectors'>,
+): Pick<TaskQueueFacts, 'isFull' | 'priorityLists' | 'keyRulesTrouble'> {
+  const [ref, queueName] = [{ namespace: queue.metadata.namespace, name: queue.spec.connection }, wireNameOf(queue)];
+  const { full, lists, lines } = depths.get(ref) ?? {};
+  const isServed = isServedByPool(reflectors, { ref, queueName });
+  return {
+    isFull: full?.has(queueName) ?? false,
+    priorityLists: lists?.get(queueName) ?? [],
+    ...defined({ keyRulesTrouble: findKeyRulesTrouble(queue.spec, { isServed, lines: lines?.get(queueName) }) }),
+  };
 }
 
 /** An older TaskQueue with the same name on the wire. */

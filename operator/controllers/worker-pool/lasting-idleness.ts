@@ -3,7 +3,7 @@ import type { PoolObservation } from './pool-observation.ts';
 
 const idleAfterMs = 10_000;
 
-type Seen = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'lastTaskAtMs'>;
+type Seen = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'lastTaskAtMs' | 'tooOldFor'>;
 
 /**
  * Tells a pool that is idle from one that is between two tasks. A single reading cannot: it shows no work between the
@@ -14,10 +14,10 @@ export class LastingIdleness {
   #sinceMs: number | undefined;
   #idleAtMs: number | undefined;
 
-  /** Whether its pods have something to do, or just had. In doubt they have. */
-  isWorking({ currentReplicas, demand, lastTaskAtMs = -Infinity }: Seen, nowMs: number): boolean {
+  /** Whether its pods have something to do, or just had. In doubt they have. Pods that are too old for a queue do not work. */
+  isWorking({ currentReplicas, demand, lastTaskAtMs = -Infinity, tooOldFor }: Seen, nowMs: number): boolean {
     this.#idleAtMs = undefined;
-    if (currentReplicas === 0) return false;
+    if (currentReplicas === 0 || tooOldFor !== undefined) return false;
     this.#sinceMs = demand === undefined || sumDemand(demand) > 0 ? undefined : (this.#sinceMs ?? nowMs);
     if (this.#sinceMs === undefined) return true;
     const idleAtMs = Math.max(this.#sinceMs, lastTaskAtMs) + idleAfterMs;

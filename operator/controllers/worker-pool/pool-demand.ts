@@ -8,15 +8,14 @@ import { type Demand, sumDemand } from '#core/scaling/demand.ts';
 import { withoutEarly } from '#core/scaling/early-work.ts';
 import { comparePools } from '#core/scaling/pool-order.ts';
 import { relatedPools } from '#core/scaling/related-pools.ts';
-import { type QueueLoad, shareDemand, type StuckShare } from '#core/scaling/share-demand.ts';
-import { startingSoon } from '#core/scaling/starting-soon.ts';
+import { shareDemand, type StuckShare } from '#core/scaling/share-demand.ts';
 import { tasksPerSlotWithin } from '#core/scaling/task-time.ts';
-import { parseRules } from '#core/traffic/traffic-rules.ts';
-import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { connectionKeyOf } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../depths/depth-reading.ts';
+import { keyedQueues } from '../../depths/keyed-queues.ts';
 import type { PoolQueues } from '../../observed/pool-queues.ts';
+import { loadsOf, mostStartsOf } from './queue-loads.ts';
 
 /** A pool whose queues are known. */
 export interface ServingPool {
@@ -35,6 +34,8 @@ export interface DemandSources {
   readonly stuckOf: (poolKey: string) => StuckPods | undefined;
   /** How long a task of the pool takes. Undefined while unknown. */
   readonly taskMsOf: (pool: WorkerPool) => number | undefined;
+  /** Whether its workers know no rules by key. Default: they do. */
+  readonly isTooOld?: (pool: WorkerPool) => boolean;
   /** The part of a queue's messages that is work, where that is not all. */
   readonly workShares?: ReadonlyMap<string, number> | undefined;
 }
@@ -69,7 +70,17 @@ export function findDemand(
   pools: readonly ServingPool[],
   sources: DemandSources,
 ): Demand | undefined {
-  return divide(own, pools, sources).demands.get(keyOf(own.pool));
+  const [key, { demands, loads }] = [keyOf(own.pool), divide(own, pools, sources)];
+  const demand = demands.get(key);
+  const shut = own.queues.queueNames.flatMap((queue) => (isShutOut(own, queue, sources) && loads.get(queue)) || []);
+  if (demand === undefined || shut.length === 0) return demand;
+  // One pod stays for tasks that its worker cannot take. It shows when the image has become a newer one.
+  const waiting = Math.max(demand.waiting, shut.some((load) => load.waiting > 0) ? 1 : 0);
+  return {
+    ...demand,
+    waiting,
+    inFlight: shut.reduce((sum, load) => sum + (load.inFlight.get(key) ?? 0), demand.inFlight),
+  };
 }
 
 /** How much of the work that is expected on each of its queues concerns the pool, by `queueKey`. */
@@ -91,22 +102,22 @@ export function findRooms(
       .filter(({ queues }) => queues.includes(queue))
       .map(({ key, capacity, stuck }) => (stuck?.running ?? capacity) - sumDemand(demands.get(key) ?? noDemand));
     const inFlight = loads.get(queue)?.inFlight ?? new Map<string, number>();
-    const stored = sources.reading.rules?.get(queue);
-    const { waiting: most } = limited({ waiting: mostTasks, held: 0, inFlight }, stored && { ...stored, nextInMs: 0 });
+    const most = isShutOut(own, queue, sources) ? 0 : mostStartsOf(sources.reading, queue, inFlight);
     return { elsewhere: free.reduce((sum, tasks) => sum + Math.max(0, tasks), 0), most };
   };
   return new Map(own.queues.queueNames.map((queue) => [queueKey(own.queues.ref.name, queue), roomOf(queue)]));
 }
 
 const noDemand: Demand = { waiting: 0, held: 0, inFlight: 0 };
-const mostTasks = Number.MAX_SAFE_INTEGER;
+
+/** Whether the workers of a pool are too old for the rules of a queue. */
+function isShutOut(serving: ServingPool, queue: string, { reading, isTooOld }: DemandSources): boolean {
+  return keyedQueues(reading).has(queue) && isTooOld?.(serving.pool) === true;
+}
 
 /** The pools that share work with this one, in their order, and what each gets. */
-function divide(
-  own: ServingPool,
-  pools: readonly ServingPool[],
-  { reading, poolKeyOf, stuckOf, taskMsOf, workShares = new Map() }: DemandSources,
-) {
+function divide(own: ServingPool, pools: readonly ServingPool[], sources: DemandSources) {
+  const { reading, poolKeyOf, stuckOf, taskMsOf, workShares = new Map<string, number>() } = sources;
   const connection = connectionKeyOf(own.queues.ref);
   const onConnection = pools.filter(({ queues }) => connectionKeyOf(queues.ref) === connection);
   const rivals = [...relatedPools(own.queues.queueNames, onConnection)].sort((one, other) =>
@@ -117,12 +128,16 @@ function divide(
     const tasksPerPod = pool.spec.concurrency * tasksPerSlotOf(pool, taskMsOf(pool));
     return {
       key: keyOf(pool),
-      queues: queues.queueNames,
+      queues: queues.queueNames.filter((queue) => !isShutOut({ pool, queues }, queue, sources)),
       capacity: mostPodsOf(pool) * tasksPerPod,
       stuck: stuckShareOf(pool, stuckOf(keyOf(pool)), tasksPerPod),
     };
   });
-  const loads = withoutEarly(loadsOf(reading, poolKeyOf, queueNames), workShares);
+  const leastPerSlot = (queue: string): number => {
+    const serving = rivals.filter(({ queues }) => queues.queueNames.includes(queue));
+    return Math.min(...serving.map(({ pool }) => tasksPerSlotOf(pool, taskMsOf(pool))));
+  };
+  const loads = withoutEarly(loadsOf(queueNames, { reading, poolKeyOf, tasksPerSlotOf: leastPerSlot }), workShares);
   return { shares, loads, demands: shareDemand(shares, loads) };
 }
 
@@ -150,29 +165,4 @@ function stuckShareOf(pool: WorkerPool, pods: StuckPods | undefined, tasksPerPod
   if (pool.spec.paused === true) return { running: 0, asked: 0 };
   if (pods === undefined) return undefined;
   return { running: pods.running * tasksPerPod, asked: Math.max(1, pods.asked) * tasksPerPod };
-}
-
-/** Queues are left out unless everything about them is known. */
-function loadsOf(
-  { waiting, held, taken, rules }: DepthReading,
-  poolKeyOf: (podUid: string) => string | undefined,
-  queueNames: ReadonlySet<string>,
-): ReadonlyMap<string, QueueLoad> {
-  const loads = new Map<string, { waiting: number; held: number; inFlight: Map<string, number> }>();
-  if (taken === undefined) return loads;
-  for (const queue of queueNames) {
-    const count = waiting.get(queue);
-    if (count !== undefined) loads.set(queue, { waiting: count, held: held.get(queue) ?? 0, inFlight: new Map() });
-  }
-  for (const { podUid, queue, count } of taken) {
-    const inFlight = loads.get(queue)?.inFlight;
-    if (inFlight === undefined) continue;
-    const key = poolKeyOf(podUid) ?? '';
-    inFlight.set(key, (inFlight.get(key) ?? 0) + count);
-  }
-  return new Map([...loads].map(([queue, load]) => [queue, limited(load, rules?.get(queue))]));
-}
-
-function limited(load: QueueLoad, stored: StoredRules | undefined): QueueLoad {
-  return stored === undefined ? load : startingSoon(load, parseRules(stored.text), stored.nextInMs);
 }

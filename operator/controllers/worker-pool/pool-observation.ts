@@ -10,6 +10,7 @@ import { withoutServedQueues, type Concerns } from '../../conditions/settings-sa
 import type { PodFacts } from '../../conditions/pool-pods.ts';
 import type { ConnectionState } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../depths/depth-reading.ts';
+import { keyedQueues } from '../../depths/keyed-queues.ts';
 import { isAskedFor } from '../../observed/crews.ts';
 import { podUidGroup, poolKeyOf } from '../../observed/reflectors.ts';
 import { poolsAround } from '../../observed/serving-pools.ts';
@@ -19,6 +20,7 @@ import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import { isLivePod, podFactsOf } from '../../observed/pod-facts.ts';
 import { queuesOf as taskQueuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import type { TaskTimes } from '../../observed/task-times.ts';
+import { hasTooOldWorkers } from '../../observed/too-old-workers.ts';
 import { workerPodsOf, type WorkerPod } from '../../observed/worker-pods.ts';
 import { findDemand, findRooms, type DemandSources, type ServingPool } from './pool-demand.ts';
 import { type PoolQueues, queuesOfPool } from '../../observed/pool-queues.ts';
@@ -50,6 +52,8 @@ export interface PoolObservation {
   readonly closedSlots?: number;
   /** When one of its pods last had a task. Absent if this operator has seen none. */
   readonly lastTaskAtMs?: number;
+  /** The wire name of a queue whose rules by key its workers do not know. */
+  readonly tooOldFor?: string;
   /** Present for a pool with `startAhead`, while its queues can be read. */
   readonly outlook?: PoolOutlook;
 }
@@ -123,6 +127,7 @@ function observeWork(
     workers: workerPodsOf(pods, reading),
     leases: reading.leases,
     lastTaskAtMs: deps.lastTasks.atMsOf(keyOf(pool)),
+    tooOldFor: queues.queueNames.find((queue) => keyedQueues(reading).has(queue) && sources.isTooOld?.(pool)),
     outlook: outlookOf({ pool, queues }, rivals, sources),
   };
   return { connection, ...defined({ ...seen, demand: isWanted ? atLeastOne(demand) : demand }) };
@@ -134,6 +139,7 @@ function sourcesOf(reading: DepthReading, { reflectors, workShares, taskTimes, s
     workShares,
     poolKeyOf: (podUid) => reflectors.pods.group(podUidGroup(podUid)).map(poolKeyOf)[0],
     taskMsOf: (other) => taskTimes.meanOf(other),
+    isTooOld: (other) => hasTooOldWorkers(other, reflectors.pods.group(keyOf(other)), reading.leases),
     stuckOf: (key) => {
       const running = stuckPools.get(key)?.running;
       return running === undefined

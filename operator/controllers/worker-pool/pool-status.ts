@@ -85,7 +85,7 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolPass): PoolReadyFacts {
     readyReplicas: readyReplicasOf(pass),
     isUpToDate: isUpToDate(deployment, replicas),
     isPaused: pool.spec.paused === true,
-    ...defined({ problem, podsRefused: refused?.message }),
+    ...defined({ problem, podsRefused: refused?.message, tooOldFor: seen.tooOldFor }),
   };
 }
 

@@ -2,6 +2,7 @@ import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { workShareOf } from '#core/scaling/early-work.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { inFlightOf, type DepthReading } from '../../depths/depth-reading.ts';
+import { keyedQueues } from '../../depths/keyed-queues.ts';
 import { queuesOfPool } from '../../observed/pool-queues.ts';
 import { hasWorker } from '../../observed/serving-workers.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -50,7 +51,11 @@ export class UnsortedQueues {
 
   /** The queues that may be sampled. Forgets the samples of the others. */
   #findCandidates(connection: OpenConnection, reading: DepthReading, queues: readonly string[]): readonly string[] {
-    const filled = queues.filter((queue) => countOf(reading, queue) > 0 && reading.schedule?.off.has(queue) !== true);
+    // The operator sorts a queue with rules by key, and puts its early messages into the schedule itself.
+    const byWorkers = queues.filter((queue) => !keyedQueues(reading).has(queue));
+    const filled = byWorkers.filter(
+      (queue) => countOf(reading, queue) > 0 && reading.schedule?.off.has(queue) !== true,
+    );
     const begun = reading.leases.filter(
       ({ done, busy }) => (done === undefined ? busy : done.ended + done.running) > 0,
     );

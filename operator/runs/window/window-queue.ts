@@ -1,6 +1,13 @@
-import { allowedAhead, roomOf, type WindowFacts } from '#core/workflow/decide/share-window.ts';
+import {
+  allowedAhead,
+  allowedUnclaimed,
+  roomInLines,
+  roomOf,
+  type LinesFacts,
+  type WindowFacts,
+} from '#core/workflow/decide/share-window.ts';
 import { AheadMessages } from './ahead-messages.ts';
-import { heldBy, type Bid, type Part, type Team } from './bid.ts';
+import { guestsInWindow, heldBy, type Bid, type Part, type Team } from './bid.ts';
 import { RecentCount } from './recent-count.ts';
 import { TaskLengths } from './task-lengths.ts';
 import { TeamTurns } from './team-turns.ts';
@@ -41,6 +48,8 @@ export class WindowQueue {
   #grantedBefore = 0;
   /** How many tasks ran at the last reading, if messages waited then. */
   #mostAtWork = Infinity;
+  /** Present for a queue with `perKey` or `unique`. */
+  lines: LinesFacts | undefined;
 
   /** Attempts of all runs that are due and not granted. */
   get held(): number {
@@ -95,6 +104,8 @@ export class WindowQueue {
 
   /** How many messages of the `count` that were just granted go ahead of those that wait. */
   grantAhead(part: Part, count: number, { slots, nowMs }: Now): number {
+    // It would overtake the earlier messages of its own key.
+    if (this.lines !== undefined) return 0;
     const facts = this.#facts({ slots, nowMs });
     const hasStrangers = (this.#waiting ?? 0) > this.#inFlight + facts.endedLately + MOST_STRANGERS;
     const mayGo = !hasStrangers && this.#isBehind(part, { slots, nowMs });
@@ -141,6 +152,7 @@ export class WindowQueue {
     const dealt: Bid[] = [];
     const room = (): number => roomOf(this.#facts({ slots, nowMs })) - this.#allotted;
     const open = priorities.flatMap((priority) => this.#turns.get(priority) ?? []).filter((turns) => !turns.isEmpty);
+    if (this.lines !== undefined) return this.#dealLines(open, this.lines, { slots, nowMs });
     for (const turns of open) {
       const places = room();
       if (places <= 0) break;
@@ -170,6 +182,25 @@ export class WindowQueue {
       this.#keep(bid, 0);
       this.#turnsOf(bid.priority).leave(bid);
     }
+  }
+
+  /**
+   * When no more messages may be parked, each run still has a usual window of its own, while workers lack tasks that can
+   * begin. The small runs are many, and have a bound already.
+   */
+  #dealLines(open: readonly TeamTurns[], lines: LinesFacts, now: Now): readonly Bid[] {
+    const [dealt, facts]: [Bid[], WindowFacts] = [[], this.#facts(now)];
+    const share = (room: number, mayHave?: (part: Part) => boolean): void => {
+      for (const turns of open) {
+        if (room <= this.#allotted) return;
+        for (const [bid, places] of turns.share(room - this.#allotted, mayHave))
+          dealt.push(this.#reserve(bid, places, now.nowMs));
+      }
+    };
+    share(roomInLines(facts, { ...lines, unsorted: lines.unsorted + this.#grantedSince + this.#grantedBefore }));
+    const usual = (now.slots ?? 0) + allowedUnclaimed(facts);
+    share(roomOf(facts), (part) => part.run === guestsInWindow || heldBy(part) < usual);
+    return dealt;
   }
 
   /**

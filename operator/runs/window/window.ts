@@ -1,3 +1,4 @@
+import type { LinesFacts } from '#core/workflow/decide/share-window.ts';
 import type { Clock } from '../ports/run-ports.ts';
 import type { Bid, Part } from './bid.ts';
 import { WindowQueue } from './window-queue.ts';
@@ -43,6 +44,7 @@ export class Window {
   readonly #runs = new Map<string, Map<string, Part>>();
   readonly #teams = new Map<string, string>();
   readonly #untold = new Set<Bid>();
+  #lines: ReadonlyMap<string, LinesFacts> = new Map();
   #isTelling = false;
   #stopLooking: (() => void) | undefined;
   #isClosed = false;
@@ -122,9 +124,18 @@ export class Window {
     this.#leave(run, queueName, count, { stillAhead });
   }
 
-  /** Takes in a reading of the broker: the messages in a queue that no worker has claimed, whoever sent them. */
+  /** Takes in a reading of the broker: the messages in a queue that no worker has claimed and that wait for no key. */
   noteWaiting(queueName: string, waiting: number): void {
     this.#queues.get(queueName)?.noteWaiting(waiting);
+  }
+
+  /** Takes in all queues with `perKey` or `unique`. */
+  noteLines(lines: ReadonlyMap<string, LinesFacts>): void {
+    for (const name of new Set([...this.#lines.keys(), ...lines.keys()])) {
+      const queue = this.#queues.get(name);
+      if (queue !== undefined) queue.lines = lines.get(name);
+    }
+    this.#lines = lines;
   }
 
   /** Forgets a run that has ended or may publish nothing more. */
@@ -218,7 +229,7 @@ export class Window {
   }
 
   #queueOf(name: string): WindowQueue {
-    const queue = this.#queues.get(name) ?? new WindowQueue();
+    const queue = this.#queues.get(name) ?? Object.assign(new WindowQueue(), { lines: this.#lines.get(name) });
     this.#queues.set(name, queue);
     return queue;
   }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { beatSendingReasons } from '#core/resources/beat-sending-reasons.ts';
 import * as reasons from '#core/resources/reasons.ts';
 import { takesCanvasesReasons } from '#core/resources/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
@@ -23,7 +24,7 @@ describe('the troubleshooting pages', () => {
     ['schedules', 'A WorkflowTemplate', reasons.workflowTemplateReasons],
     ['schedules', 'A CronWorkflow', cronWorkflowReasons],
     ['schedules', 'Why a time was skipped', skipReasons],
-    ['schedules', 'The beat of a pool', reasons.beatSendingReasons],
+    ['schedules', 'The beat of a pool', beatSendingReasons],
     ['queues', 'Condition `Ready`', reasons.taskQueueReasons],
     ['queues', 'Condition `MessagesKept`', reasons.messagesKeptReasons],
     ['queues', 'Condition `TakesCanvases`', takesCanvasesReasons],
@@ -43,7 +44,6 @@ describe('the troubleshooting pages', () => {
 
   test('no family of reasons is left out', () => {
     expect(Object.keys(reasons).toSorted()).toEqual([
-      'beatSendingReasons',
       'failureTypes',
       'messagesKeptReasons',
       'podsSchedulableReasons',

@@ -17,6 +17,10 @@ test('a pool works if its tasks are too short for any look, or if its queues can
   expect(idleness.isWorking({ currentReplicas: 1 }, 600_000)).toBe(true);
 });
 
+test('pods that are too old for a queue get the new launcher, although they have tasks', () => {
+  expect(new LastingIdleness().isWorking({ ...withTasks(1), tooOldFor: 'q' }, 0)).toBe(false);
+});
+
 test('a pool without pods is idle at once', () => {
   expect(new LastingIdleness().isWorking({ ...withTasks(1), currentReplicas: 0 }, 0)).toBe(false);
 });

@@ -579,6 +579,12 @@ spec:
                   minimum: 0
                   maximum: 2147483647
                   format: int64
+                startable:
+                  description: How many of the parked tasks their keys let begin within 10 s. With more than 100 keys it is an estimate.
+                  type: integer
+                  minimum: 0
+                  maximum: 2147483647
+                  format: int64
                 merged:
                   description: 'With unique: how many calls were merged into others since the queue got its rules.'
                   type: integer

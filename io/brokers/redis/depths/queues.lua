@@ -17,7 +17,8 @@ local function readLines(queue, unsorted)
   lines.isOpen = true
   return {
     parked = lines.count(), unsorted = unsorted, startable = lines.startsWithin(request.soonMs), merged = lines.state.merged,
-    fullKeys = redis.call('ZCARD', lines.base .. 'full'), hasMerged = lines.hasMerged(),
+    fullKeys = redis.call('ZCARD', lines.base .. 'full'), hasMerged = lines.hasMerged(), isFull = not lines.hasRoom() or nil,
+    keyless = redis.call('ZCARD', lines.base .. 'line$') + redis.call('ZCARD', lines.base .. 'line$?'),
   }
 end
 

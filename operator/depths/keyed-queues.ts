@@ -1,0 +1,51 @@
+import type { KeyRules } from '#core/traffic/key-rules.ts';
+import { parseRules } from '#core/traffic/traffic-rules.ts';
+import type { LinesFacts } from '#core/workflow/decide/share-window.ts';
+import type { StoredRules } from '#io/brokers/broker-depths.ts';
+import type { DepthReading } from './depth-reading.ts';
+
+/** Many parts ask about each reading. */
+const parsed = new WeakMap<ReadonlyMap<string, StoredRules>, ReadonlyMap<string, KeyRules>>();
+
+/** The queues whose stored rules have `perKey` or `unique`. */
+export function keyedQueues({ rules }: Pick<DepthReading, 'rules'>): ReadonlyMap<string, KeyRules> {
+  if (rules === undefined) return new Map();
+  const found =
+    parsed.get(rules) ??
+    new Map(
+      [...rules].flatMap(([queue, { text }]) => {
+        const { byKey } = parseRules(text);
+        return byKey === undefined ? [] : [[queue, byKey] as const];
+      }),
+    );
+  parsed.set(rules, found);
+  return found;
+}
+
+/** The waiting messages of a queue without those that wait for their key, their debounce or their survivor. */
+export function waitingForWorkers(reading: Pick<DepthReading, 'waiting' | 'lines' | 'rules'>, queue: string): number {
+  const [waiting = 0, lines] = [reading.waiting.get(queue), reading.lines?.get(queue)];
+  return lines === undefined || !keyedQueues(reading).has(queue) ? waiting : waiting - lines.parked + lines.startable;
+}
+
+/** What the window has to know of the queues that are sorted by key. */
+export function linesFactsOf(
+  reading: Pick<DepthReading, 'waiting' | 'lines' | 'rules'>,
+): ReadonlyMap<string, LinesFacts> {
+  const facts = new Map<string, LinesFacts>();
+  for (const [queue, { parked, isFull = false }] of reading.lines ?? []) {
+    const [rules, unsorted] = [keyedQueues(reading).get(queue), (reading.waiting.get(queue) ?? parked) - parked];
+    if (rules !== undefined) facts.set(queue, { takesTurns: rules.key !== undefined, isFull, unsorted });
+  }
+  return facts;
+}
+
+/** Whether messages have just come that start no pod until they are sorted. */
+export function hasNewUnsorted(before: DepthReading | undefined, after: DepthReading): boolean {
+  const isUnsorted = ({ waiting, lines }: DepthReading, queue: string): boolean =>
+    (waiting.get(queue) ?? 0) > (lines?.get(queue)?.parked ?? 0);
+  const isBusy = (queue: string): boolean => after.taken?.some((taken) => taken.queue === queue) === true;
+  return [...keyedQueues(after).keys()].some(
+    (queue) => isUnsorted(after, queue) && !(before !== undefined && isUnsorted(before, queue)) && !isBusy(queue),
+  );
+}

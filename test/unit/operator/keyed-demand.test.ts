@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest';
+import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
+import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import { rulesText } from '#core/traffic/traffic-rules.ts';
+import type { LinesDepth } from '#io/brokers/broker-depths.ts';
+import { findDemand, findRooms, type DemandSources } from '#operator/controllers/worker-pool/pool-demand.ts';
+import type { DepthReading } from '#operator/depths/depth-reading.ts';
+import { StalledQueues } from '#operator/depths/stalled-queues.ts';
+import type { Pod } from '#operator/observed/observed-objects.ts';
+import { hasTooOldWorkers } from '#operator/observed/too-old-workers.ts';
+
+const ref = { namespace: 'ml', name: 'arpeggio' };
+const mutex = { perKey: { key: 'task', maxInFlight: 1 } };
+
+interface Seen {
+  readonly spec?: Partial<TaskQueueSpec>;
+  readonly lines?: Partial<LinesDepth>;
+  readonly inFlight?: number;
+}
+
+/** 100,000 messages wait, and the engine holds a million more. */
+function readingOf({ spec = mutex, lines, inFlight = 0 }: Seen): DepthReading {
+  const none = { parked: 1_000, unsorted: 99_000, startable: 0, merged: 0, fullKeys: 0, hasMerged: false };
+  return {
+    waiting: new Map([['q', (lines?.parked ?? 1_000) + (lines?.unsorted ?? 99_000)]]),
+    held: new Map([['q', 1_000_000]]),
+    lines: new Map(lines === undefined ? [] : [['q', { ...none, ...lines }]]),
+    rules: new Map([['q', { text: rulesText(trafficRulesOf(spec) ?? {}), nextInMs: 0 }]]),
+    taken: [{ podUid: 'p', incarnation: 1, queue: 'q', count: inFlight }],
+    leases: [],
+  };
+}
+
+function poolOf(name: string, tasksPerSlot = 1) {
+  const metadata = { namespace: 'ml', name, generation: 1, creationTimestamp: '2026-01-01T00:00:00Z' };
+  const spec = { queues: ['q'], image: 'app', concurrency: 1, autoscaling: { maxReplicas: 10, tasksPerSlot } };
+  return { pool: { metadata, spec } as unknown as WorkerPool, queues: { ref, queueNames: ['q'] } };
+}
+
+const sourcesOf = (seen: Seen): DemandSources => {
+  return { reading: readingOf(seen), poolKeyOf: () => 'ml/a', stuckOf: () => undefined, taskMsOf: () => undefined };
+};
+
+describe('the demand of a queue with rules by key', () => {
+  test.each<Seen & { why: string; waiting: number; held?: number; tasksPerSlot?: number }>([
+    { why: 'is none before anything is sorted', waiting: 0 },
+    { why: 'is what can begin while the rest is being sorted', lines: { startable: 3 }, waiting: 3 },
+    { why: 'keeps a pod between two tasks of a mutex', lines: { fullKeys: 2 }, inFlight: 1, waiting: 1 },
+    { why: 'is one task if only a worker can park', lines: { parked: 0, needsWorker: true }, waiting: 1 },
+    { why: 'keeps the limit of the queue', spec: { ...mutex, maxInFlight: 2 }, lines: { startable: 9 }, waiting: 2 },
+    {
+      why: 'is one task for merged ones, past the limit of the queue',
+      ...{ spec: { ...mutex, maxInFlight: 2 }, lines: { startable: 1, hasMerged: true }, inFlight: 2, waiting: 1 },
+    },
+    {
+      why: 'is a slot for each key with a backlog, however many tasks a slot may have',
+      ...{ lines: { startable: 3, fullKeys: 2 }, inFlight: 2, tasksPerSlot: 100, waiting: 498 },
+    },
+    {
+      why: 'is no more than what waits',
+      ...{ lines: { parked: 3, startable: 3 }, tasksPerSlot: 100, waiting: 3 },
+    },
+    {
+      why: 'has the held tasks if nothing limits a key',
+      ...{ spec: { perKey: { key: 'task' } }, lines: { startable: 1_000 }, waiting: 1_000, held: 1_000_000 },
+    },
+    {
+      why: 'lacks the held tasks while most calls are merged',
+      ...{ spec: { unique: [{ task: 'a' }] }, lines: { startable: 1 }, waiting: 1 },
+    },
+  ])('$why', ({ tasksPerSlot, waiting, held = 0, ...seen }) => {
+    const own = poolOf('a', tasksPerSlot);
+    expect(findDemand(own, [own], sourcesOf(seen))).toEqual({ waiting, held, inFlight: seen.inFlight ?? 0 });
+  });
+
+  test('goes to the pool with new workers, and the old one keeps a pod and its running tasks', () => {
+    const pools = [poolOf('a'), poolOf('b')];
+    const sources = {
+      ...sourcesOf({ lines: { startable: 8 }, inFlight: 2 }),
+      isTooOld: ({ metadata }: WorkerPool) => metadata.name === 'a',
+    };
+    expect(pools.map((own) => findDemand(own, pools, sources))).toEqual([
+      { waiting: 1, held: 0, inFlight: 2 },
+      { waiting: 8, held: 0, inFlight: 0 },
+    ]);
+  });
+
+  test('counts expected tasks as those of one key', () => {
+    const own = poolOf('a');
+    expect([...findRooms(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([{ elsewhere: 0, most: 1 }]);
+  });
+});
+
+test.each([
+  [0, false],
+  [1, true],
+])('with %i parked tasks that can begin, it is %s that their queue stalls', (startable, isStalled) => {
+  let nowMs = 0;
+  const stalled = new StalledQueues(() => nowMs);
+  for (nowMs of [0, 60_000]) stalled.note(ref, readingOf({ lines: { unsorted: 0, startable } }));
+  expect(stalled.isStalled({ ref, queueName: 'q' })).toBe(isStalled);
+});
+
+describe('the workers of a pool are too old', () => {
+  const pods = ['p', 'r'].map((uid): Pod => ({ metadata: { name: uid, uid }, status: { phase: 'Running' } }));
+  const [old, young] = [
+    { podUid: 'p', slots: 1, busy: 0 },
+    { podUid: 'r', slots: 1, busy: 0, knowsKeys: true as const },
+  ];
+  const status = { observedGeneration: 1, conditions: [{ type: 'Ready', reason: 'WorkersTooOld' }] };
+  test.each([
+    { why: 'if all that report are', leases: [old], is: true },
+    { why: 'no longer once a new one reports', leases: [old, young], status, is: false },
+    { why: 'not before any has reported', is: false },
+    { why: 'still at zero pods', status, is: true },
+    { why: 'not after its spec has changed', status: { ...status, observedGeneration: 0 }, is: false },
+    { why: 'not at zero Celery pods', status, spec: { runtime: 'Celery', image: 'app' }, is: false },
+  ])('$why', ({ leases = [], is, ...own }) => {
+    expect(hasTooOldWorkers({ ...poolOf('a').pool, ...own } as WorkerPool, pods, leases)).toBe(is);
+  });
+});

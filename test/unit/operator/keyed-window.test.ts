@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { mostParked, type LinesFacts } from '#core/workflow/decide/share-window.ts';
+import { guestsInWindow } from '#operator/runs/window/bid.ts';
+import { usualPriority, Window } from '#operator/runs/window/window.ts';
+import { HandClock } from '../../support/hand-clock.ts';
+
+/** Ten slots, so the usual window has 46 messages. */
+function openWindow(lines: Partial<LinesFacts>) {
+  const window = new Window({ clock: new HandClock(), capacityOf: () => 10, onRoom: () => undefined });
+  window.noteLines(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, ...lines }]]));
+  const take = (run: string, count: number): number => {
+    window.request(run, new Map([['q', new Map([[usualPriority, count]])]]));
+    return window.grant(run, 'q', usualPriority, Infinity);
+  };
+  /** How many tasks the run has sent after many readings, each of which found so many that can begin. */
+  const fill = (run: string, count: number, startable = 0): number => {
+    let sent = 0;
+    for (let reading = 0; reading < 1_000; reading += 1) {
+      sent += take(run, count - sent);
+      window.noteWaiting('q', startable);
+    }
+    window.request(run, new Map());
+    return sent;
+  };
+  return { window, take, fill };
+}
+
+test('a map of a million tasks that wait for their key parks a bounded number, and other runs still get in', () => {
+  const { fill } = openWindow({});
+  expect(fill('loud', 1_000_000)).toBe(mostParked + 10);
+  expect(fill('quiet', 3)).toBe(3);
+  // Two portions of the 36 messages that may wait.
+  expect(fill('also loud', 1_000_000)).toBe(72);
+  expect(fill(guestsInWindow, 2_000)).toBe(2_000);
+});
+
+test('keys get their turns also if all tasks can begin, and a reading comes between two portions', () => {
+  const { take, fill } = openWindow({});
+  expect([take('a', 5_000), take('a', 4_500)]).toEqual([500, 0]);
+  expect(fill('a', 4_500, 5_000)).toBe(4_500);
+});
+
+test('with unique alone, only tasks that cannot begin widen the window', () => {
+  expect(openWindow({ takesTurns: false }).fill('a', 5_000, 5_000)).toBe(46);
+  expect(openWindow({ takesTurns: false }).fill('a', 5_000, 0)).toBe(5_000);
+});
+
+test('when the parked messages are too large, a run has the usual window', () => {
+  expect(openWindow({ isFull: true }).fill('a', 5_000)).toBe(46);
+});
+
+test('no message goes ahead until the rules are gone', () => {
+  const { window, take } = openWindow({ takesTurns: false });
+  take('large', 100_000);
+  window.noteGone('large', 'q', 2);
+  window.request('large', new Map());
+  expect([take('small', 1), window.grantAhead('small', 'q', 1)]).toEqual([1, 0]);
+  window.noteLines(new Map());
+  expect([take('other', 1), window.grantAhead('other', 'q', 1)]).toEqual([1, 1]);
+});
