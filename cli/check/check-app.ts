@@ -3,6 +3,7 @@ import type { AppAnswer, AskedCall } from './app-answer.ts';
 import { callShapesOf } from './call-shapes.ts';
 import type { Checked } from './check-manifests.ts';
 import { namesText, nearestTask } from './check-tasks.ts';
+import { checkUniqueRoutes, checkUniqueTasks } from './check-unique.ts';
 import { misfitFinding } from './misfit-finding.ts';
 import { StepQueues } from './step-queues.ts';
 import { writtenSteps, type WrittenStep } from './written-steps.ts';
@@ -14,7 +15,7 @@ export interface CheckedApp {
   readonly others: ReadonlySet<string>;
 }
 
-/** Holds the steps of sound objects against a Celery app: names, signatures and queues. */
+/** Holds the steps of sound objects, and the unique tasks of queues, against a Celery app: names, signatures and queues. */
 export async function checkApp(checked: Checked, { ask, others }: CheckedApp): Promise<readonly Finding[]> {
   const steps = writtenSteps(checked);
   const calls = steps
@@ -36,6 +37,8 @@ export async function checkApp(checked: Checked, { ask, others }: CheckedApp): P
       return misfit === undefined ? [] : [misfitFinding(written, shape, misfit)];
     }),
     ...steps.flatMap((written) => queues.findingsOf(written, routes.get(written.step.task))),
+    ...checkUniqueTasks(checked.queues, { known, severity: 'error', missing: 'the app has no such task' }),
+    ...checkUniqueRoutes(checked.queues, routes),
   ];
 }
 

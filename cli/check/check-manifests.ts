@@ -19,6 +19,7 @@ import {
   unusedParameters,
   type CheckedTemplate,
 } from './check-templates.ts';
+import { checkUniqueTasks } from './check-unique.ts';
 import { checkWorkflow } from './check-workflow.ts';
 
 export interface CheckedWorkflow {
@@ -61,6 +62,7 @@ export function checkManifests(manifests: readonly Manifest[], tasks?: KnownTask
         template === undefined ? checkTasks(manifest, spec, tasks) : [],
       ),
       ...templates.flatMap(({ manifest, sample }) => checkTasks(manifest, sample, tasks)),
+      ...checkUniqueTasks(queues, { ...tasks, missing: `${tasks.missing} this task` }),
     );
   }
   return { workflows, templates, calls, schedules, queues, pools, foreign, findings: inOrder(findings) };

@@ -59,9 +59,7 @@ const wanted: Readonly<Record<string, string>> = {
 function sentenceOf(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case 'invalid_type':
-      return issue.message.includes('received undefined')
-        ? 'is missing'
-        : `must be ${wanted[issue.expected] ?? issue.expected}`;
+      return wrongTypeOf(issue);
     case 'invalid_value':
       return `must be one of ${issue.values.map(String).join(', ')}`;
     case 'too_small':
@@ -73,6 +71,11 @@ function sentenceOf(issue: z.core.$ZodIssue): string {
     default:
       return issue.message;
   }
+}
+
+function wrongTypeOf({ message, expected }: z.core.$ZodIssueInvalidType): string {
+  if (!message.startsWith('Invalid input')) return message;
+  return message.includes('received undefined') ? 'is missing' : `must be ${wanted[expected] ?? expected}`;
 }
 
 /** Of what a bound speaks. */

@@ -39,6 +39,7 @@ def print_description(name: str) -> NoReturn:
 
 def describe(app: Celery) -> dict[str, Any]:
     """The fields of `AppDescription` in `cli/kubectl/init/app-description.ts`. None of them holds a password."""
+    from .app_locks import lock_of
     from .app_routes import AppRoutes
 
     routes, conf = AppRoutes(app), app.conf
@@ -47,10 +48,12 @@ def describe(app: Celery) -> dict[str, Any]:
     has_django_beat = 'django_celery_beat' in sys.modules
     scheduler = getattr(conf.beat_scheduler, '__module__', conf.beat_scheduler)
     scheduler = None if str(scheduler).startswith('celery.beat') else scheduler
+    locks = {name: lock_of(app.tasks[name]) for name in routes.tasks}
     return {
         'defaultQueue': routes.default_queue,
         'queues': [_queue_fields(name, routes.queue_named(name)) for name in names],
         'tasks': routes.tasks,
+        'locks': {name: lock for name, lock in locks.items() if lock},
         # `first` passes by the variable with which the connection overrides the app's own address.
         'broker': _scheme_of(conf.first('broker_url', 'BROKER_URL')),
         'resultStore': _scheme_of(conf.result_backend),

@@ -1,6 +1,6 @@
 import json
 
-from celery import Celery
+from celery import Celery, Task
 from kombu import Exchange, Queue
 
 from arpeggio_launcher.app_description import describe
@@ -36,3 +36,37 @@ def test_a_schedule_is_found_in_the_settings_in_a_signal_and_by_its_scheduler():
     own.conf.beat_scheduler = 'shop.beat:Scheduler'
     found = [schedule_of(app) for app in (plain, listed, added, own)]
     assert found == [(False, None), (True, None), (True, None), (True, 'shop.beat:Scheduler')]
+
+
+def test_locks_are_found_by_their_base_class_with_the_parameters_that_callers_pass():
+    once = type('QueueOnce', (Task,), {'__module__': 'celery_once.tasks', 'once': {}, 'get_key': lambda self: ''})
+    singleton = type('Singleton', (Task,), {'__module__': 'celery_singleton.singleton', 'unique_on': None})
+    own = type('Own', (once,), {'get_key': lambda self: 'own'})
+    app = Celery(set_as_current=False)
+    options = {
+        'bound': {'base': once, 'bind': True, 'autoretry_for': (OSError,), 'once': {'keys': ('b',)}},
+        'early': {'base': once, 'once': {'keys': [], 'unlock_before_run': True}},
+        'own': {'base': own},
+        'all': {'base': singleton, 'unique_on': [], 'serializer': 'pickle'},
+        'one': {'base': singleton, 'unique_on': 'b', 'compression': 'gzip'},
+        'namesake': {'base': type('Singleton', (Task,), {})},
+    }
+
+    def work(a, b, *, c=1):
+        pass
+
+    for name, each in options.items():
+        app.task(name=name, shared=False, **each)(work)
+    locks = describe(app)['locks']
+    fields = ('library', 'keys', 'hasOwnKey', 'endsBeforeRun', 'isReadable')
+    assert {name: tuple(lock[field] for field in fields) for name, lock in locks.items()} == {
+        'bound': ('celery-once', ['b'], False, False, True),
+        'early': ('celery-once', [], False, True, True),
+        'own': ('celery-once', None, True, False, True),
+        'all': ('celery-singleton', None, False, False, False),
+        'one': ('celery-singleton', ['b'], False, False, False),
+    }
+    assert locks['bound']['parameters'] == [
+        {'name': 'b', 'kind': 'POSITIONAL_OR_KEYWORD', 'hasDefault': False},
+        {'name': 'c', 'kind': 'KEYWORD_ONLY', 'hasDefault': True},
+    ]

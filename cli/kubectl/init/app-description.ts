@@ -16,6 +16,18 @@ export const appDescriptionSchema = z.object({
   ),
   /** The `ToldRoute` of each task. */
   tasks: z.record(z.string(), z.object({ queue: z.string().optional(), doubt: z.string().optional() })),
+  /** The `TaskLock` of each task that has one. */
+  locks: z.record(
+    z.string(),
+    z.object({
+      library: z.enum(['celery-once', 'celery-singleton']),
+      keys: z.array(z.string()).nullable(),
+      hasOwnKey: z.boolean(),
+      endsBeforeRun: z.boolean(),
+      isReadable: z.boolean(),
+      parameters: z.array(z.object({ name: z.string(), kind: z.string(), hasDefault: z.boolean() })),
+    }),
+  ),
   /** The schemes of the app's own URLs, such as `amqp` and `django-db`. Empty where it has none. */
   broker: z.string(),
   resultStore: z.string(),

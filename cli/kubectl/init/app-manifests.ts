@@ -6,6 +6,7 @@ import type { AppDescription } from './app-description.ts';
 import { commentText, objectText } from './commented-yaml.ts';
 import type { InitOptions } from './init-options.ts';
 import { poolPassages, type FoundApp } from './pool-passages.ts';
+import { lockComments, uniquePassages } from './unique-passages.ts';
 
 /** A pool may serve no more queues. */
 const mostQueues = 64;
@@ -29,9 +30,13 @@ export function appManifests(found: FoundApp, options: Options): string {
   const connection = options.connection === defaultConnectionName ? undefined : options.connection;
   const served = queues.filter(({ isServed }) => isServed).map(({ name }) => name);
   const objects = [
-    ...queues.map(({ name, spec, ...about }) =>
-      objectText('TaskQueue', name, [{ comments: queueComments(about), fields: { connection, ...spec } }]),
-    ),
+    ...queues.map(({ name, spec, ...about }) => {
+      const unique = uniquePassages(about.queue?.name, app);
+      // Nothing could be added below `spec: {}`.
+      const needsField = unique.length > 0 && Object.keys(spec).length === 0;
+      const fields = { connection: needsField ? options.connection : connection, ...spec };
+      return objectText('TaskQueue', name, [{ comments: queueComments(about), fields }, ...unique]);
+    }),
     canvasQueueText(connection, [...queues.map(({ name }) => name), ...app.queues.map(({ name }) => name)]),
     ...poolsFor(served, options).map(({ name, names }, at) =>
       // One beat sends to all queues.
@@ -115,6 +120,7 @@ function headComments(app: AppDescription, options: Options): readonly string[] 
     'Queues that only calls name, as in apply_async(queue=…), cannot be found. Add a TaskQueue for each.',
     ...connectionComments(app, options),
     ...[...troublesOf(app.settings), ...noticesOf(app.settings)].map(({ sentence }) => `NOTE: ${sentence}.`),
+    ...lockComments(app),
     ...[...doubts].flatMap(([doubt, tasks]) => {
       const names = `${tasks
         .slice(0, 5)

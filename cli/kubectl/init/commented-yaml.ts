@@ -8,6 +8,8 @@ const widestComment = 116;
 export interface Passage {
   readonly comments?: readonly string[];
   readonly fields?: object;
+  /** Fields that are printed as comments, for a person to turn on. */
+  readonly suggested?: object;
 }
 
 /** Sentences as lines of comment. Text from the image cannot end a comment. */
@@ -20,7 +22,10 @@ export function commentText(sentences: readonly string[], indent = ''): string {
 }
 
 export function objectText(kind: string, name: string, passages: readonly Passage[]): string {
-  const body = passages.map(({ comments = [], fields = {} }) => commentText(comments, '  ') + fieldsText(fields));
+  const body = passages.map(
+    ({ comments = [], fields = {}, suggested = {} }) =>
+      commentText(comments, '  ') + fieldsText(fields) + fieldsText(suggested).replaceAll(/^ {2}/gm, '  # '),
+  );
   const isEmpty = passages.every(({ fields = {} }) => fieldsText(fields) === '');
   return `${yamlText({ apiVersion, kind, metadata: { name } })}spec:${isEmpty ? ' {}' : ''}\n${body.join('')}`;
 }

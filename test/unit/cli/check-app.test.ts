@@ -163,3 +163,41 @@ describe('the queues of the files', () => {
     expect(said).toEqual(Array(count).fill(expect.stringContaining('the app sends a to its queue gpu')));
   });
 });
+
+describe('a task under unique', () => {
+  const queue = (name: string, task: string) => object('TaskQueue', name, `{ unique: [{ task: ${task} }] }`);
+  const tasks = { 'shop.reindex': { queue: 'search' }, 'shop.mail': { queue: 'x', doubt: 'the router reads' } };
+
+  test.each([
+    [[queue('search', 'shop.reindex')], undefined],
+    [[queue('search', 'reindex')], 'error: spec.unique[0].task: the app has no such task; did you mean shop.reindex?'],
+    [[queue('search', 'billing')], 'warning: spec.unique[0].task: the app has no such task; there are resize, '],
+    [[queue('search', 'resize')], undefined],
+    [[queue('other', 'shop.reindex')], 'warning: spec.unique[0].task: the app sends this task to its queue search'],
+    [[queue('other', 'shop.reindex'), queue('search', 'shop.reindex')], undefined],
+    [[queue('other', 'shop.mail')], undefined],
+  ])('%s', async (objects, said) => {
+    const found = await check(objects, { tasks, others: ['resize'] });
+    expect(found.said).toEqual(said === undefined ? [] : [expect.stringContaining(said)]);
+  });
+
+  test('is also held against modules in TypeScript', () => {
+    const { manifests } = parseManifests({ name: 'f', text: queue('q', 'resiz') });
+    const known = { known: new Set(['resize']), severity: 'warning', missing: 'no module exports' } as const;
+    expect(checkManifests(manifests, known).findings).toMatchObject([
+      { severity: 'warning', message: 'no module exports this task; did you mean resize?; it is "resiz"' },
+    ]);
+  });
+});
+
+test.each([
+  ['{ perKey: { key: tenant } }', /spec\.perKey\.key: is no path; write kwargs\.tenant.*it is "tenant"/],
+  ['{ unique: [{ task: a, key: args.0 }] }', /spec\.unique\[0\]\.key: is no path; .*it is "args\.0"/],
+  ['{ unique: [{ task: a }, { task: a, keep: Last }] }', /spec\.unique\[1\]: stands here a second time/],
+  ['{ unique: [{ task: a, maxDelay: 5s }] }', /spec\.unique\[0\]: maxDelay limits debounce; set that too/],
+  ['{ unique: [{ task: a, debounce: 5 }] }', /spec\.unique\[0\]\.debounce: is no duration; write 90s.*it is 5/],
+  ['{ canvases: {}, perKey: { key: task } }', /spec: perKey and unique are for tasks; set them on the queues/],
+])('a TaskQueue with %s is refused', (spec, said) => {
+  const { manifests } = parseManifests({ name: 'f', text: object('TaskQueue', 'q', spec) });
+  expect(checkManifests(manifests).findings.map(findingText)).toEqual([expect.stringMatching(said)]);
+});

@@ -23,6 +23,7 @@ const shop: AppDescription = {
   defaultQueue: 'site',
   queues: [queue('mail'), queue('site')],
   tasks: { receipt: { queue: 'mail' }, render: { queue: 'site' } },
+  locks: {},
   broker: 'redis',
   resultStore: 'redis',
   keyPrefix: null,
@@ -51,6 +52,25 @@ function printed(app: Partial<AppDescription>, options: object = {}) {
 }
 
 describe('what init prints', () => {
+  test('suggests unique for a locked task in its queue, as a comment that can be turned on', () => {
+    const lock = { keys: null, hasOwnKey: false, endsBeforeRun: false, isReadable: true, parameters: [] };
+    const once = { ...lock, library: 'celery-once' as const };
+    const { text, specs } = printed({
+      defaultQueue: 'default',
+      queues: [queue('mail'), queue('default')],
+      tasks: { receipt: { queue: 'mail' }, render: { queue: 'default' }, own: { queue: 'mail' }, lost: {} },
+      locks: { receipt: once, render: once, own: { ...once, hasOwnKey: true }, lost: once },
+    });
+    expect(JSON.stringify(specs)).not.toContain('unique');
+    expect(text).toMatch(/AlreadyQueued.*No unique is suggested for lost.*NOTE: own needs its lock/s);
+    const turnedOn = parseManifests({ name: 'f', text: text.replaceAll(/# (?=unique:| {2}- )/g, '') });
+    expect([...turnedOn.findings, ...checkManifests(turnedOn.manifests).findings]).toEqual([]);
+    expect(turnedOn.manifests.slice(0, 2).map(({ value }) => value)).toMatchObject([
+      { metadata: { name: 'mail' }, spec: { unique: [{ task: 'receipt' }] } },
+      { metadata: { name: 'default' }, spec: { unique: [{ task: 'render' }] } },
+    ]);
+  });
+
   test('has a TaskQueue for each queue, and a pool with the options of the command', () => {
     const options = {
       connection: 'own',

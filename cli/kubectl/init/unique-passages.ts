@@ -1,0 +1,43 @@
+import { uniqueOfLock, type TaskLock } from '#core/from-celery/unique-of-lock.ts';
+import type { AppDescription } from './app-description.ts';
+import type { Passage } from './commented-yaml.ts';
+
+/** A TaskQueue may list no more. */
+const mostEntries = 100;
+
+const differences: Readonly<Record<TaskLock['library'], string>> = {
+  'celery-once':
+    'To take celery-once out of a task, remove base=QueueOnce and once=. A repeated call then gets the outcome of the one that runs, and no AlreadyQueued or REJECTED. f(7) and f(id=7) then differ.',
+  'celery-singleton':
+    'To take celery-singleton out of a task, remove base=Singleton, unique_on and its other options. A repeated call then has an id of its own with the outcome of the one that runs, and raises no DuplicateTaskError.',
+};
+
+/** What holds for all locks of the app. */
+export function lockComments({ locks, tasks }: AppDescription): readonly string[] {
+  const libraries = [...new Set(Object.values(locks).map(({ library }) => library))].toSorted();
+  if (libraries.length === 0) return [];
+  const unrouted = Object.keys(locks).filter((task) => tasks[task]?.queue === undefined);
+  return [
+    `NOTE: the app uses ${libraries.join(' and ')}, whose locks go on working in a pool. unique of a TaskQueue can replace them: it leaves no lock behind a killed worker, and also holds for send_task. Turn it on first, and then take the lock out: docs/celery/locks.md`,
+    ...libraries.map((library) => differences[library]),
+    ...(unrouted.length === 0 ? [] : [`No unique is suggested for ${unrouted.join(', ')}, whose queue is not known.`]),
+  ];
+}
+
+/** `unique` for the locked tasks of a queue. It is only suggested, because it merges calls that pass a lock today. */
+export function uniquePassages(queue: string | undefined, { locks, tasks }: AppDescription): readonly Passage[] {
+  const found = Object.entries(locks)
+    .filter(([task]) => queue !== undefined && tasks[task]?.queue === queue)
+    .map(([task, lock]) => uniqueOfLock(task, lock));
+  const entries = found.flatMap(({ entry }) => entry ?? []);
+  const [unique, further] = [entries.slice(0, mostEntries), entries.slice(mostEntries)];
+  const comments = [
+    ...found.flatMap(({ entry, remark }) => (entry === undefined ? [`NOTE: ${remark}.`] : [])),
+    ...(further.length === 0 ? [] : [`NOTE: ${further.length} more tasks need their locks, or another queue.`]),
+    ...(unique.length === 0
+      ? []
+      : ['CHOOSE: unique can replace the locks of these tasks. Turn it on once only pools serve this queue.']),
+    ...found.flatMap(({ entry, remark }) => (entry === undefined || remark === undefined ? [] : [`${remark}.`])),
+  ];
+  return found.length === 0 ? [] : [{ comments, suggested: unique.length === 0 ? {} : { unique } }];
+}

@@ -1,0 +1,49 @@
+"""Finds the tasks that take a lock of celery-once or celery-singleton. Nothing of these libraries is called."""
+
+from __future__ import annotations
+
+import inspect
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from celery import Task
+
+# By package and base class: the method that makes the key of a lock.
+KEY_METHODS = {('celery_once', 'QueueOnce'): 'get_key', ('celery_singleton', 'Singleton'): 'generate_lock'}
+
+
+def lock_of(task: Task) -> dict[str, Any] | None:
+    """The fields of `TaskLock` in `core/from-celery/unique-of-lock.ts`."""
+    for base in type(task).__mro__:
+        package = str(base.__module__).split('.')[0]
+        method = KEY_METHODS.get((package, base.__name__))
+        if method is None:
+            continue
+        keys, ends_before_run = _once_options(task) if package == 'celery_once' else _singleton_options(task)
+        return {
+            'library': package.replace('_', '-'),
+            'keys': None if keys is None else [str(key) for key in _listed(keys)],
+            'hasOwnKey': getattr(type(task), method, None) is not getattr(base, method, None),
+            'endsBeforeRun': ends_before_run,
+            'isReadable': task.serializer == 'json'
+            and not (getattr(task, 'compression', None) or task.app.conf.task_compression),
+            'parameters': [
+                {'name': each.name, 'kind': each.kind.name, 'hasDefault': each.default is not each.empty}
+                for each in inspect.signature(task.run).parameters.values()
+            ],
+        }
+    return None
+
+
+def _once_options(task: Task) -> tuple[object, bool]:
+    once = task.once if isinstance(task.once, dict) else {}
+    return once.get('keys'), bool(once.get('unlock_before_run'))
+
+
+def _singleton_options(task: Task) -> tuple[object, bool]:
+    # An empty list means all arguments here, and none in celery-once.
+    return getattr(task, 'unique_on', None) or None, False
+
+
+def _listed(keys: object) -> list[object]:
+    return list(keys) if isinstance(keys, (list, tuple, set, frozenset)) else [keys]

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { uniqueOfLock, type TaskLock } from '#core/from-celery/unique-of-lock.ts';
+
+const kinds = { '/': 'POSITIONAL_ONLY', ':': 'KEYWORD_ONLY', '*': 'VAR_POSITIONAL' } as Record<string, string>;
+
+/** Before a name, `/` means only by place, `:` only by name, and `*` the rest. `=` after it is a default. */
+function ofLock(signature: string, keys: TaskLock['keys'], more: Partial<TaskLock> = {}) {
+  const parameters = (signature.match(/\S+/g) ?? []).map((word) => ({
+    name: word.replaceAll(/\W/g, ''),
+    kind: kinds[word[0] ?? ''] ?? 'POSITIONAL_OR_KEYWORD',
+    hasDefault: word.endsWith('='),
+  }));
+  const usual = { library: 'celery-once', hasOwnKey: false, endsBeforeRun: false, isReadable: true } as const;
+  return uniqueOfLock('t', { ...usual, keys, parameters, ...more });
+}
+
+test.each<[string, TaskLock['keys'], Partial<TaskLock>, object]>([
+  ['', null, {}, {}],
+  ['', null, { isReadable: false }, { key: 'task' }],
+  ['a b', null, {}, {}],
+  ['a b', ['b', 'a'], {}, {}],
+  ['a b', [], {}, { key: 'task' }],
+  ['/a b', ['a'], {}, { key: 'args[0]' }],
+  ['*rest :b=', ['b'], {}, { key: 'kwargs.b' }],
+  ['a', ['a'], { endsBeforeRun: true }, { keep: 'Last' }],
+])('a lock of (%s) on %j with %j has a rule that fits every call', (signature, keys, more, entry) => {
+  expect(ofLock(signature, keys, more)).toEqual({ entry: { task: 't', ...entry } });
+});
+
+test.each([
+  ['a b', 'args[1]', 'kwargs.b'],
+  ['a b=', 'kwargs.b', 'args[1]'],
+])('the key b of (%s) can be passed in two ways, and the remark names the other path', (signature, key, other) => {
+  const { entry, remark } = ofLock(signature, ['b']);
+  expect(entry).toEqual({ task: 't', key });
+  expect(remark).toContain(`write ${other}. No path fits both`);
+});
+
+test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
+  ['a b c', ['a', 'c'], {}, 'one argument or all of them'],
+  ['a *rest', ['rest'], {}, 'one argument or all of them'],
+  ['a', ['a', 'z'], {}, 'not among its parameters'],
+  ['a', null, { hasOwnKey: true }, 'code of its own'],
+  ['a', null, { isReadable: false }, 'only arguments in JSON'],
+])(
+  'a lock of (%s) on %j with %j gets no rule, which would merge the wrong calls or none',
+  (signature, keys, more, why) => {
+    const { entry, remark } = ofLock(signature, keys, more);
+    expect(entry).toBeUndefined();
+    expect(remark).toContain(why);
+  },
+);
