@@ -15,7 +15,9 @@ export const uniqueHeader = 'arpeggio_unique';
  *   and is absent if JSON cannot hold it,
  * - `binary` in place of `result`: the base64 of a value with bytes or arrays (`binary-value.ts`),
  * - `storedState`, with `IGNORED`: the state that the task has set itself, to which `result` belongs,
- * - `encoded` and `unencodable`, which only Celery workers read: the result in another serializer, or why there is none.
+ * - `encoded`: the result in another format of a Celery app, as `contentType`, `contentEncoding` and `body` in base64.
+ *   Only a worker whose `accept_content` has that format decodes it,
+ * - `unencodable`: the type of a result that the survivor could not store. It fails the calls that store it or pass it on.
  */
 export const mergedHeader = 'arpeggio_merged';
 

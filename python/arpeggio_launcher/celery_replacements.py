@@ -5,7 +5,8 @@ does not start, and its pool names it (`CeleryUnsupported`).
 `step_replacements.py` has those that `arpeggio run` needs too.
 
 Some attributes of single objects are replaced as well:
-- of each task `run` (`task_wrappers.py`), and its own `__call__` and `before_start` (`stand_ins/around_tasks.py`)
+- of each task `run` (`task_wrappers.py`), and its own `__call__` and `before_start` (`stand_ins/around_tasks.py`,
+  `unique/survivors.py`)
 - `store_result` of an app's own result store, and `run` of `celery.accumulate` (`second_result_store.py`)
 - of the consumer `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and `timer` while the handler of a task is made
   (`eta_schedule/early_messages.py`)
@@ -53,12 +54,15 @@ from .result_store import (
 from .running_tasks import keep_running_jobs
 from .sentinel_failover import SentinelFailover
 from .step_replacements import replacements_for_steps
+from .unique.merged_calls import end_merged_calls
+from .unique.survivors import note_own_end
 from .worker_parts import WorkerParts
 
 
 def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _in_every_worker(parts)
     yield from _for_the_record_of_attempts(parts)
+    yield from _for_unique_tasks(parts)
     yield from _for_kept_logs(parts)
     yield from _in_the_result_store(parts)
     yield from replacements_for_steps('celery.backends.redis:RedisBackend')
@@ -99,6 +103,16 @@ def _for_the_record_of_attempts(parts: WorkerParts) -> Iterator[Replacement]:
         revocations = OwnRevocations(parts.withdrawals)
         yield wrap('celery.worker.control:_revoke', revocations.revoke)
         yield wrap('celery.backends.base:Backend.mark_as_revoked', revocations.store_if_held)
+
+
+def _for_unique_tasks(parts: WorkerParts) -> Iterator[Replacement]:
+    yield wrap('celery.app.trace:TraceInfo.handle_failure', parts.survivors.report_raised)
+    yield wrap('celery.app.trace:TraceInfo.handle_ignore', parts.survivors.report_ignored)
+    yield wrap('celery.worker.consumer:Consumer.on_unknown_task', parts.survivors.report_unknown)
+    yield wrap('celery.app.task:Task.update_state', note_own_end)
+    yield wrap('celery.app.trace:build_tracer', end_merged_calls)
+    yield wrap('celery.worker.consumer.consumer:build_tracer', end_merged_calls)
+    yield rely_on('celery.app.trace:trace_ok_t')
 
 
 def _for_kept_logs(parts: WorkerParts) -> Iterator[Replacement]:

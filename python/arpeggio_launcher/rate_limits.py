@@ -17,6 +17,7 @@ from celery.worker.request import Request
 from celery.worker.worker import WorkController
 
 from .pod import Pod
+from .running_tasks import is_merged
 
 # Remote control may have raised the rate.
 LOOK_AGAIN_SECONDS = 1
@@ -47,9 +48,9 @@ class RateLimits:
         self._room = self._pod.slots * (max(multiplier or LARGEST_MULTIPLIER, prefetch) + 1 - prefetch)
 
     def may_begin(self, worker: WorkController, request: Request) -> bool:
-        """Takes a token if the task needs one. A revoked task will not run, so it needs none."""
+        """Takes a token if the task needs one. A revoked or merged task will not run, so it needs none."""
         bucket = worker.consumer.task_buckets[request.task.name] if self._is_on else None
-        if not bucket or request in self._with_token or request.id in state.revoked:
+        if not bucket or request in self._with_token or request.id in state.revoked or is_merged(request):
             return True
         if request.task.name in self._lines or not bucket.can_consume(1):
             return False

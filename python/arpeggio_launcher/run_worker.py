@@ -40,6 +40,7 @@ from .servers import Servers
 from .spawned_processes import pass_on_launcher
 from .stall_watch import watch_for_stall
 from .task_wrappers import send_canvases, wrap_tasks
+from .unique.survivors import drop_headers
 from .unsafe_settings import concerns_of
 from .worker_parts import WorkerParts
 
@@ -107,6 +108,7 @@ def _connect_signals(parts: WorkerParts) -> None:
         signals.worker_init.connect(warn_of_expiring_tasks, weak=False)
     signals.worker_ready.connect(functools.partial(_go_online, parts), weak=False)
     signals.before_task_publish.connect(parts.record.open_parts.note_sent, weak=False)
+    signals.before_task_publish.connect(drop_headers, weak=False)
     signals.heartbeat_sent.connect(parts.lease.renew, weak=False)
 
 

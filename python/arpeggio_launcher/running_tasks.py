@@ -8,6 +8,8 @@ from weakref import WeakSet
 from celery.worker import state
 from celery.worker.request import Request
 
+from .shared_with_operator import MERGED_HEADER
+
 if TYPE_CHECKING:
     from celery.concurrency.asynpool import AsynPool
 
@@ -30,6 +32,11 @@ def requests_in_work() -> list[Request]:
     goes_on = state.should_stop is None
     active = snapshot_of(state.active_requests)
     return active + [each for each in snapshot_of(unsettled_requests) if goes_on or each.time_start]
+
+
+def is_merged(request: Request) -> bool:
+    """Such a request calls no task (`unique/merged_calls.py`)."""
+    return MERGED_HEADER in request.request_dict
 
 
 def has_task() -> bool:

@@ -104,6 +104,9 @@ MOST_VALUE_BYTES = 268435456
 # Headers of messages (core/celery/task-message.ts)
 KEY_HEADER = "arpeggio_key"
 STEP_ID_HEADER = "arpeggio_step_id"
+UNIQUE_HEADER = "arpeggio_unique"
+MERGED_HEADER = "arpeggio_merged"
+MOST_MERGED_RESULT_BYTES = 8388608
 COPY_RESULTS_HEADER = "arpeggio_copy_results"
 COPY_RESULTS_TASK = "celery.accumulate"
 COPY_FIELD = "arpeggio_copy"

@@ -23,6 +23,7 @@ from .pod import Pod
 from .replacing import replace_all
 from .servers import Servers
 from .task_wrappers import send_canvases, wrap_tasks
+from .unique.survivors import drop_headers
 from .worker_parts import WorkerParts
 
 
@@ -64,6 +65,7 @@ def enter_process(start: int, app_name: str) -> None:
     signals.import_modules.connect(functools.partial(_find_apps, parts, app_name, apps), weak=False)
     signals.worker_process_init.connect(functools.partial(_prepare_tasks, parts, apps), weak=False)
     signals.before_task_publish.connect(parts.record.open_parts.note_sent, weak=False)
+    signals.before_task_publish.connect(drop_headers, weak=False)
 
 
 def _find_apps(parts: WorkerParts, app_name: str, apps: list[Celery], sender: Celery, **_: object) -> None:

@@ -7,6 +7,8 @@ import time
 from celery.worker import state
 from celery.worker.request import Request
 
+from .running_tasks import is_merged
+
 
 class WorkDone:
     def __init__(self) -> None:
@@ -14,12 +16,12 @@ class WorkDone:
         self._seconds = 0.0
 
     def count_end(self, request: Request) -> None:
-        if request in state.active_requests:
+        if request in state.active_requests and not is_merged(request):
             self._ended += 1
             self._seconds += _seconds_of(request)
 
     def totals(self) -> dict[str, int]:
-        running = list(state.active_requests)
+        running = [each for each in list(state.active_requests) if not is_merged(each)]
         seconds = self._seconds + sum(map(_seconds_of, running))
         return {'ended': self._ended, 'workedMs': round(seconds * 1000), 'running': len(running)}
 

@@ -34,6 +34,7 @@ from .servers import Servers
 from .shared_with_operator import VOLUME_PATH
 from .suspects.admission import Admission
 from .suspects.isolation import Isolation
+from .unique.survivors import Survivors
 from .unreadable.screening import Screening
 from .work_done import WorkDone
 
@@ -48,7 +49,8 @@ class WorkerParts:
         self.locked_out = LockedOut()
         self.work = WorkDone()
         self.values = _value_store_of(pod)
-        self.screening = Screening(books)
+        self.survivors = Survivors(books)
+        self.screening = Screening(books, self.survivors)
         self.failed_messages = FailedMessages(books)
         self.sending = PatientSending(books, servers.broker_url, pod.options.get('leaveSeconds'))
         orders, isolation = Orders(), Isolation(books)
@@ -62,12 +64,19 @@ class WorkerParts:
         self.logs = LogKeeper(pod, servers)
         self.requeues = Requeues(books, self.settings)
         conclusion = Conclusion(
-            self.intake, self.attempts, self.failed_messages, self.requeues, self.work, self.logs, books.early
+            self.intake,
+            self.attempts,
+            self.failed_messages,
+            self.requeues,
+            self.work,
+            self.logs,
+            books.early,
+            self.survivors,
         )
         self.requests = RequestHook(conclusion, guard.note_request)
         self.withdrawals = Withdrawals(books, orders)
         self.admission = Admission(
-            pod.slots, books, self.withdrawals, self.intake, isolation, self.requests, self.attempts
+            pod.slots, books, self.withdrawals, self.intake, isolation, self.requests, self.attempts, self.survivors
         )
         self.schedule = Schedule(books, pod.queues)
         self.entries = (

@@ -15,7 +15,7 @@ from celery.worker import state
 from celery.worker.request import Request
 
 from ..pod_status import log
-from ..running_tasks import unsettled_requests
+from ..running_tasks import is_merged, unsettled_requests
 from ..suspects.losses import PoisonMessage
 from .ending import Ending, Settlement, brief
 from .killed_child import MemoryKills
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from ..failed_messages import FailedMessages
     from ..intake import Intake
     from ..kept_logs.keeper import LogKeeper
+    from ..unique.survivors import Survivors
     from ..work_done import WorkDone
     from .requeues import Requeues
 
@@ -39,6 +40,7 @@ class Conclusion:
     work: WorkDone
     logs: LogKeeper | None = None
     early: EarlyPlaces | None = None
+    survivors: Survivors | None = None
     kills: MemoryKills = field(default_factory=MemoryKills)
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
@@ -46,10 +48,12 @@ class Conclusion:
             self.early.note_acknowledged(self.intake.tag_of(request))
         self.intake.expect_settlement(request, returns)
 
-    def begin(self, request: Request) -> None:
+    def begin(self, request: Request, ending: Ending) -> None:
         """Before Celery hears of the end, and forgets that the task ran."""
         unsettled_requests.add(request)
         self.work.count_end(request)
+        if self.survivors:
+            self.survivors.report_if_final(request, ending)
 
     def complete(self, request: Request, ending: Ending) -> None:
         """After Celery has done its part, or has raised in the middle of it."""
@@ -58,7 +62,8 @@ class Conclusion:
         except Exception as trouble:
             log(f'the failure of {request.name}[{request.id}] could not be stored: {trouble!r}')
         try:
-            if ending.has_failed():
+            self._report_survivor(request, ending)
+            if ending.has_failed() and not is_merged(request):
                 self.failed_messages.keep(request, ending)
             self._settle(request, ending)
         finally:
@@ -73,6 +78,10 @@ class Conclusion:
         # Celery removes a request by its id, which a retry may have by now.
         if request in state.reserved_requests or request in state.active_requests:
             state.task_ready(request)
+
+    def _report_survivor(self, request: Request, ending: Ending) -> None:
+        if self.survivors:
+            self.survivors.report_end(request, ending)
 
     def _free_place(self, request: Request) -> None:
         if self.early and self.early.running and self.intake.tag_of(request) in self.early.running:
@@ -106,12 +115,15 @@ class Conclusion:
                 ending.error = PoisonMessage(ending.why_given_up)
         ending.state, ending.settlement = 'Raised', Settlement.ACKNOWLEDGE
         ending.details = {'error': brief(ending.error)}
+        self._report_survivor(request, ending)
         _report_failure(request, ending)
 
     def _settle(self, request: Request, ending: Ending) -> None:
         settlement = ending.settlement
         if settlement is Settlement.REQUEUE:
             request.reject(requeue=True)
+        elif settlement and is_merged(request):  # A dead-letter exchange gets only the survivor.
+            request.acknowledge()
         elif settlement is Settlement.REJECT and (ending.state == 'Rejected' or self.requeues.is_late(request.task)):
             request.reject(requeue=False)
         # A task that a cold shutdown has cut off keeps its message, which goes back to its queue.

@@ -39,6 +39,8 @@ class Ending:
     info: ExceptionInfo | None = None
     # Whether the failure was stored, and the errbacks were called, apart from `Request.on_failure`.
     is_stored: bool = True
+    # Whether Celery's tracer has dealt with the exception, where the task ran.
+    was_traced: bool = False
     # What Celery has asked for, and the events that it has sent or would send.
     settlement: Settlement | None = None
     events: set[str] = field(default_factory=set)
@@ -74,7 +76,8 @@ def ending_by(info: ExceptionInfo, was_traced: bool) -> Ending:
         log(f'the end of a task could not be described: {trouble!r}')
         state, details = 'Raised', {'error': type(error).__name__}
     traceback = str(info.traceback or '')[-MOST_TRACEBACK_CHARACTERS:]
-    return Ending(state, details, error, traceback, info, is_stored=was_traced and not isinstance(error, Reject))
+    was_traced = was_traced and not isinstance(error, Reject)
+    return Ending(state, details, error, traceback, info, is_stored=was_traced, was_traced=was_traced)
 
 
 def error_in(info: ExceptionInfo) -> BaseException:
@@ -83,12 +86,16 @@ def error_in(info: ExceptionInfo) -> BaseException:
     return unwrapped
 
 
+def replacement_in(ignore: Ignore) -> str | None:
+    """The name of the task that has replaced the one which raised this."""
+    mark = str(ignore.args[-1]) if ignore.args else ''
+    return mark[len(REPLACED_BY) :] if mark.startswith(REPLACED_BY) else None
+
+
 def _note_of(error: BaseException, now: float) -> tuple[str, dict[str, Any]]:
     if isinstance(error, Ignore):
-        mark = str(error.args[-1]) if error.args else ''
-        return (
-            ('Replaced', {'replacedBy': mark[len(REPLACED_BY) :]}) if mark.startswith(REPLACED_BY) else ('Ignored', {})
-        )
+        name = replacement_in(error)
+        return ('Ignored', {}) if name is None else ('Replaced', {'replacedBy': name})
     if isinstance(error, Reject):
         return ('Requeued', {}) if error.requeue else ('Rejected', {'error': brief(error.reason or error)})
     if isinstance(error, Retry):

@@ -104,7 +104,7 @@ def _end(request: WatchedRequest, ending: Ending, celerys_part: Callable[..., An
         return celerys_part(*args, **kwargs)
     request.arpeggio_has_ended, request.arpeggio_ending = True, ending
     ending.state = request.arpeggio_stopped_as or ending.state
-    request.arpeggio_conclusion.begin(request)
+    request.arpeggio_conclusion.begin(request, ending)
     try:
         return celerys_part(*args, **kwargs)
     finally:

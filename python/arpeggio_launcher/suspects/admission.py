@@ -26,6 +26,7 @@ from ..endings.request_hook import RequestHook
 from ..intake import Intake
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
+from ..unique.survivors import Survivors
 from .causes import lost_workers_in, read_cause
 from .isolation import Isolation
 from .losses import PoisonMessage, deaths_in, why_not_run
@@ -49,6 +50,7 @@ class Admission:
     isolation: Isolation
     requests: RequestHook
     attempts: AttemptObserver
+    survivors: Survivors
     _unused_slots: int = 0
 
     def admit(self, process_task: Callable[..., Any], worker: WorkController, request: Request) -> Any:
@@ -151,16 +153,20 @@ class Admission:
             self._fail(request, type(error)(f'{cause}: {error}'))
 
     def _fail(self, request: Request, error: Exception) -> None:
-        if isinstance(error, PoisonMessage) and shared.MOST_DEATHS_HEADER not in request.message.headers:
-            self._keep_dead_letter(request, error)
+        is_poison = isinstance(error, PoisonMessage) and shared.MOST_DEATHS_HEADER not in request.message.headers
         log(f'{request.name}[{request.id}] is not run: {error}')
-        backend = request.task.backend
+        backend, ending = request.task.backend, Ending('Raised', {'error': brief(error)}, error)
+        if is_poison:
+            self._keep_dead_letter(request, error)
+            self.survivors.report_end(request, ending)
+        else:  # Its Workflow decides what follows, which says nothing about an equal call.
+            self.survivors.report_dropped(request.request_dict)
         backend.mark_as_failure(request.id, error, request=request._context, store_result=request.store_errors)
         request.acknowledge()
         state.task_ready(request)
-        self.attempts.note_end(request, Ending('Raised', {'error': brief(error)}))
+        self.attempts.note_end(request, ending)
 
-    def _keep_dead_letter(self, request: Request, error: PoisonMessage) -> None:
+    def _keep_dead_letter(self, request: Request, error: Exception) -> None:
         entry = self.books.entry_of(self.intake.tag_of(request)).decode()
         if entry:
             keep_dead_letter(self.books, self.intake.queue_of(request), 'Poison', str(error), message_in(entry))

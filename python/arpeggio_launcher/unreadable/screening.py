@@ -24,6 +24,7 @@ from ..message_origin import origin_of
 from ..on_rabbitmq.book_entries import entry_of
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
+from ..unique.survivors import Survivors
 from .faults import Fault, envelope_in, fault_in, fault_in_envelope
 
 # The same as `messageId` in `io/brokers/message-text.ts`.
@@ -35,8 +36,9 @@ UNDECODED = ('MalformedBody', 'UnsupportedCompression')
 class Screening:
     _app: Celery = None
 
-    def __init__(self, books: Books) -> None:
+    def __init__(self, books: Books, survivors: Survivors) -> None:
         self._books = books
+        self._survivors = survivors
 
     def screen_messages(
         self, create_handler: Callable[..., Any], consumer: Consumer, *args: Any, **kwargs: Any
@@ -66,6 +68,7 @@ class Screening:
         return None if fault else envelope
 
     def _drop(self, consumer: Consumer, message: Message, fault: Fault) -> None:
+        self._survivors.report_dropped(message.headers)
         queue = origin_of(message)
         text = dumps(message._raw) if hasattr(message, '_raw') else message_in(entry_of(message, queue))
         if not self._keep(queue, fault, text):

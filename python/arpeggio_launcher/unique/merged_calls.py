@@ -1,0 +1,136 @@
+"""Ends a merged message as its survivor has ended, in the place of Celery's tracer.
+
+What belongs to the call goes on: its result, callbacks, chain, chord and errbacks, and the signals `task_prerun` and
+`task_postrun`, with which apps prepare and clean up for those. What belongs to the run has happened once, for the
+survivor: the task, its handlers, and the signals `task_success` and `task_failure`.
+"""
+
+from __future__ import annotations
+
+import functools
+import time
+from typing import Any, Callable
+
+from billiard.einfo import ExceptionInfo
+from celery import Task, group, signals, states
+from celery._state import _task_stack
+from celery.app import trace
+from celery.app.task import Context
+from celery.canvas import maybe_signature
+from celery.exceptions import Ignore
+from celery.utils.saferepr import saferepr
+from kombu.exceptions import DecodeError
+
+from ..endings.ending import brief
+from ..shared_with_operator import BINARY_HEADER, FOLLOWS_HEADER, MERGED_HEADER
+from ..stand_ins.children import add_children
+from ..stand_ins.own_ends import with_own_end_held
+from .outcome import Outcome, outcome_in
+
+
+class MergedFailure(Exception):
+    """What the main process hears. After some exceptions, such as WorkerLostError, it would run the call again."""
+
+    def __repr__(self) -> str:
+        return str(self.args[0])
+
+
+def end_merged_calls(build: Callable[..., Any], name: str, task: Task, *args: Any, **options: Any) -> Any:
+    trace_task = build(name, task, *args, **options)
+
+    @functools.wraps(trace_task)
+    def trace_unless_merged(uuid: str, args: Any, kwargs: Any, request: Any = None) -> Any:
+        if not request or MERGED_HEADER not in request:
+            return trace_task(uuid, args, kwargs, request)
+        return _trace_merged(task, Context(request, args=args, kwargs=kwargs, called_directly=False))
+
+    return trace_unless_merged
+
+
+def _trace_merged(task: Task, request: Context) -> Any:
+    began = time.monotonic()
+    try:
+        outcome = outcome_in(request.get(MERGED_HEADER), task, bool(request.get(BINARY_HEADER)))
+    except DecodeError as error:
+        outcome = Outcome('an unknown task', states.FAILURE, error)
+    about = {'sender': task, 'task_id': request.id, 'task': task, 'args': request.args, 'kwargs': request.kwargs}
+    _task_stack.push(task)
+    task.request_stack.push(request)
+    try:
+        signals.task_prerun.send(**about)
+        task.app.loader.on_task_init(request.id, task)
+        outcome = _end(task, request, outcome)
+    finally:
+        signals.task_postrun.send(**about, retval=outcome.result, state=outcome.status)
+        _task_stack.pop()
+        task.request_stack.pop()
+        _clean_up(task)
+    trace.logger.info('Task %s[%s] was merged into %s: %s', task.name, request.id, outcome.into, outcome.status)
+    seconds = time.monotonic() - began
+    if outcome.status == states.SUCCESS:
+        return trace.trace_ok_t(outcome.result, None, seconds, saferepr(outcome.result, task.resultrepr_maxsize))
+    return trace.trace_ok_t(_info_of(outcome), trace.TraceInfo(outcome.status, outcome.result), seconds, None)
+
+
+def _end(task: Task, request: Context, outcome: Outcome) -> Outcome:
+    # Later releases store a result if the message asks for it.
+    is_ignored = getattr(trace, 'get_actual_ignore_result', lambda *_: task.ignore_result)(task, request)
+    try:
+        if outcome.status == states.SUCCESS:
+            add_children(task)
+            _send_what_follows(task, request, outcome.result)
+            task.backend.mark_as_done(request.id, outcome.result, request, not is_ignored)
+        elif outcome.stored_state:
+            _store_own_end(task, outcome)
+    except Exception as error:
+        trace.logger.exception('Task %s[%s] cannot end as %s has', task.name, request.id, outcome.into)
+        outcome = Outcome(outcome.into, states.FAILURE, error, ExceptionInfo().traceback)
+    if outcome.status == states.FAILURE:
+        stores = not is_ignored or task.store_errors_even_if_ignored
+        task.backend.mark_as_failure(
+            request.id, outcome.result, outcome.traceback, request=request, store_result=stores
+        )
+    return outcome
+
+
+def _send_what_follows(task: Task, request: Context, value: object) -> None:
+    """The same messages as Celery's tracer sends."""
+    priority = request.delivery_info.get('priority') if task.app.conf.task_inherit_parent_priority else None
+    options = {'parent_id': request.id, 'root_id': request.root_id or request.id, 'priority': priority}
+    callbacks = [maybe_signature(each, app=task.app) for each in request.callbacks or ()]
+    if len(callbacks) > 1:
+        singles = [each for each in callbacks if not isinstance(each, group)]
+        callbacks = [each for each in callbacks if isinstance(each, group)]
+        callbacks += [group(singles, app=task.app)] if singles else []
+    for callback in callbacks:
+        callback.apply_async((value,), **options)
+    if request.chain:
+        maybe_signature(request.chain[-1], app=task.app).apply_async((value,), chain=request.chain[:-1], **options)
+
+
+def _store_own_end(task: Task, outcome: Outcome) -> None:
+    def store() -> None:
+        Task.update_state(task, state=outcome.stored_state, meta=outcome.result)
+        raise Ignore
+
+    try:
+        with_own_end_held(task, store) if task.request.get(FOLLOWS_HEADER) else store()
+    except Ignore:
+        return
+
+
+def _clean_up(task: Task) -> None:
+    try:
+        task.backend.process_cleanup()
+        task.app.loader.on_process_cleanup()
+    except Exception:
+        trace.logger.exception('Process cleanup failed')
+
+
+def _info_of(outcome: Outcome) -> ExceptionInfo:
+    try:
+        raise Ignore if outcome.status == states.IGNORED else MergedFailure(brief(outcome.result))
+    except (Ignore, MergedFailure):
+        info = ExceptionInfo()
+    info.traceback = outcome.traceback or ''
+    return info

@@ -1,0 +1,170 @@
+"""The outcome of a survivor as a text, in the format of `core/celery/merged-call.ts`."""
+
+from __future__ import annotations
+
+import base64
+import contextlib
+import json
+import sys
+from typing import Any, Mapping, NamedTuple
+
+from celery import Task, states
+from celery.utils.serialization import create_exception_cls, ensure_serializable
+from kombu import serialization
+from kombu.exceptions import DecodeError
+from kombu.utils.json import JSONEncoder, dumps, loads
+
+from ..large_values.binary import decode_stored, encode_binary, is_array
+from ..shared_with_operator import MERGED_HEADER, MOST_MERGED_RESULT_BYTES
+
+STATUSES = (states.SUCCESS, states.FAILURE, states.IGNORED)
+
+
+class Outcome(NamedTuple):
+    into: str
+    status: str
+    # A value or an exception.
+    result: Any = None
+    traceback: str | None = None
+    # The state that an ignored task has stored by itself, with `result`.
+    stored_state: str | None = None
+
+
+class Unencodable:
+    """Stands for a value that no message can hold. It fails a merged call only if that stores it or passes it on."""
+
+
+class _ArraysAsLists(JSONEncoder):
+    def default(self, value: Any) -> Any:
+        if isinstance(value, bytearray):
+            return super().default(bytes(value))
+        return value.tolist() if is_array(value) else super().default(value)
+
+
+class NotShared(Exception):
+    """Only a run of their own gives the merged calls the right value."""
+
+
+def text_of(outcome: Outcome, task: Task, is_binary_step: bool = False) -> str | None:
+    """None if the outcome cannot be shared."""
+    head = {'into': outcome.into, 'status': outcome.status, 'traceback': outcome.traceback}
+    if outcome.stored_state:
+        head['storedState'] = outcome.stored_state
+    try:
+        if isinstance(outcome.result, BaseException) and outcome.status != states.SUCCESS:
+            fields = _fields_of_error(outcome.result, task)
+        else:
+            fields = (is_binary_step and _as_binary(outcome.result)) or _fields_of_value(outcome.result, task)
+    except NotShared:
+        return None
+    text: str = dumps({**head, **fields})
+    return text if len(text) <= MOST_MERGED_RESULT_BYTES else None
+
+
+def outcome_in(text: Any, task: Task, is_binary_step: bool = False) -> Outcome:
+    """Raises DecodeError."""
+    try:
+        fields = loads(text)
+        if fields['status'] not in STATUSES:
+            raise ValueError(f'the status {fields["status"]!r} is unknown')
+        stored_state, result = fields.get('storedState'), _result_in(fields, task, is_binary_step)
+        is_error = (stored_state or fields['status']) in states.EXCEPTION_STATES
+        if is_error and isinstance(result, dict) and 'exc_type' in result:
+            result = _error_in(result)
+        elif is_error and isinstance(result, BaseException) and all(isinstance(each, str) for each in result.args):
+            result.args = tuple(fields['result']['exc_message'])  # Its constructor may have added words once more.
+        if fields['status'] == states.FAILURE and not isinstance(result, BaseException):
+            raise ValueError('the failure has no exception')
+        return Outcome(str(fields['into']), fields['status'], result, fields.get('traceback'), stored_state)
+    except Exception as error:
+        raise DecodeError(f'the outcome in the header {MERGED_HEADER} cannot be read: {error!r}') from None
+
+
+def survivor_of(headers: Mapping[str, Any]) -> str | None:
+    """The id of the task into which a message was merged."""
+    try:
+        return str(json.loads(headers[MERGED_HEADER])['into']) if MERGED_HEADER in headers else None
+    except (ValueError, LookupError, TypeError, RecursionError):
+        return None
+
+
+def _fields_of_error(error: BaseException, task: Task) -> dict[str, Any]:
+    kind = type(error)
+    message = ensure_serializable(error.args, dumps)
+    fields = {'result': {'exc_type': kind.__qualname__, 'exc_message': message, 'exc_module': kind.__module__}}
+    return {**fields, **_encoded(error, task)} if task.backend.serializer == 'pickle' else fields
+
+
+def _fields_of_value(value: Any, task: Task) -> dict[str, Any]:
+    value = task.backend.prepare_value(value)
+    encoded = _encoded(value, task)
+    try:
+        text = dumps(value)
+    except Exception:
+        if not encoded and task.backend.serializer != 'json':
+            raise NotShared from None
+        return encoded or {'unencodable': type(value).__name__, **_as_binary(value)}
+    if not encoded and task.backend.serializer != 'json' and loads(text) != value:
+        raise NotShared
+    return {'result': value, **encoded}
+
+
+def _encoded(value: Any, task: Task) -> dict[str, Any]:
+    """The value in the app's other format, if it has one and accepts that from its broker."""
+    for serializer in (task.backend.serializer, task.serializer):
+        if serializer != 'json':
+            with contextlib.suppress(Exception):
+                content_type, encoding, body = serialization.dumps(value, serializer=serializer)
+                if content_type in _accepted_by(task):
+                    text = base64.b64encode(body.encode(encoding) if isinstance(body, str) else body).decode()
+                    return {'encoded': {'contentType': content_type, 'contentEncoding': encoding, 'body': text}}
+    return {}
+
+
+def _accepted_by(task: Task) -> Any:
+    """Not `result_accept_content`: whoever can send a message can write the header."""
+    return serialization.prepare_accept_content(task.app.conf.accept_content)
+
+
+def _as_binary(value: Any) -> dict[str, Any]:
+    """The value as a step with `binary` stores it. Empty if that cannot."""
+    try:
+        content, is_binary = encode_binary(value)
+    except Exception:
+        return {}
+    return {'binary': base64.b64encode(content).decode()} if is_binary else {'result': loads(content)}
+
+
+def _result_in(fields: dict[str, Any], task: Task, is_binary_step: bool) -> Any:
+    encoded = fields.get('encoded')
+    if encoded:
+        try:
+            body, accept = base64.b64decode(encoded['body']), _accepted_by(task)
+            return serialization.loads(body, encoded['contentType'], encoded['contentEncoding'], accept=accept)
+        except Exception:
+            # Many exceptions cannot be unpickled. A value would silently change its type.
+            if fields['status'] != states.FAILURE:
+                raise
+    if 'unencodable' in fields and not (is_binary_step and {'binary', 'result'} & set(fields)):
+        return Unencodable()
+    if 'binary' not in fields:
+        return fields.get('result')
+    value = decode_stored(base64.b64decode(fields['binary']))
+    return value if is_binary_step else loads(dumps(value, cls=_ArraysAsLists))
+
+
+def _error_in(stored: dict[str, Any]) -> BaseException:
+    """Unlike what Celery makes of a stored exception, this one is stored with the same name and arguments again."""
+    name, module, message = str(stored['exc_type']), stored.get('exc_module') or 'builtins', stored.get('exc_message')
+    kind: Any = sys.modules.get(module)
+    for part in name.split('.'):
+        kind = getattr(kind, part, None)
+    if not (isinstance(kind, type) and issubclass(kind, BaseException)):
+        kind = create_exception_cls(name, module)
+    args = tuple(message) if isinstance(message, list) else () if message is None else (message,)
+    try:
+        error: BaseException = kind(*args)
+    except Exception:
+        error = kind.__new__(kind, *args)
+    error.args = args
+    return error

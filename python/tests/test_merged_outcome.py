@@ -1,0 +1,89 @@
+import json
+
+import pytest
+from celery import Celery
+from kombu.exceptions import DecodeError
+
+from arpeggio_launcher.shared_with_operator import MOST_MERGED_RESULT_BYTES
+from arpeggio_launcher.unique.outcome import Outcome, Unencodable, outcome_in, survivor_of, text_of
+
+PICKLES = {'result_serializer': 'pickle', 'accept_content': ['json', 'pickle']}
+PICKLES_ONLY_RESULTS = {'result_serializer': 'pickle', 'result_accept_content': ['pickle']}
+
+
+class NeedsTwo(Exception):
+    def __init__(self, item, count):
+        super().__init__(f'{count} of {item}')
+
+
+class Rewords(Exception):
+    def __init__(self, item):
+        super().__init__(f'no {item}')
+
+
+def work():
+    return None
+
+
+def task_with(**settings):
+    app = Celery(set_as_current=False)
+    app.conf.update(settings)
+    return app.task(name='work', shared=False, lazy=False)(work)
+
+
+def sent(value, task, status='SUCCESS', **options):
+    return text_of(Outcome('one', status, value), task, **options)
+
+
+@pytest.mark.parametrize(
+    ('settings', 'value'),
+    [({}, {'long': 2**70, 'text': 'é"'}), ({}, b'\xff'), (PICKLES, (1, {2})), (PICKLES_ONLY_RESULTS, [1])],
+)
+def test_a_value_arrives(settings, value):
+    task = task_with(**settings)
+    assert outcome_in(sent(value, task), task) == Outcome('one', 'SUCCESS', value)
+
+
+def test_a_value_that_the_merged_calls_would_not_get_as_it_is_is_not_shared():
+    assert sent((1, 2), task_with(**PICKLES_ONLY_RESULTS)) is None
+    assert sent({1}, task_with(**PICKLES_ONLY_RESULTS)) is None
+    assert sent('x' * MOST_MERGED_RESULT_BYTES, task_with()) is None
+
+
+def test_bytes_of_a_step_with_binary_reach_such_a_step_as_they_are_and_a_plain_call_as_it_can_store_them():
+    task = task_with()
+    text = sent([bytearray(b'\xff')], task, is_binary_step=True)
+    values = [outcome_in(text, task, is_binary_step).result for is_binary_step in (True, False)]
+    assert [(value, type(value)) for (value,) in values] == [(b'\xff', bytearray), (b'\xff', bytes)]
+
+
+def test_a_value_that_no_format_holds_has_a_stand_in():
+    task = task_with()
+    assert isinstance(outcome_in(sent(object(), task), task).result, Unencodable)
+
+
+def test_a_pickle_is_read_only_by_an_app_that_accepts_pickles_from_its_broker():
+    with pytest.raises(DecodeError, match='ContentDisallowed'):
+        outcome_in(sent({1}, task_with(**PICKLES)), task_with(**PICKLES_ONLY_RESULTS))
+
+
+@pytest.mark.parametrize('raised', [NeedsTwo('tea', 2), Rewords('tea')])
+@pytest.mark.parametrize('settings', [{}, PICKLES])
+def test_an_exception_keeps_its_type_whatever_its_constructor_wants(settings, raised):
+    task = task_with(**settings)
+    error = outcome_in(sent(raised, task, 'FAILURE'), task).result
+    assert (type(error), error.args) == (type(raised), raised.args)
+
+
+@pytest.mark.parametrize(('module', 'name'), [('elsewhere', 'RangeError'), ('builtins', 'dict')])
+def test_an_exception_that_this_worker_lacks_is_stored_under_its_name(module, name):
+    task, stored = task_with(), {'exc_type': name, 'exc_message': ('far',), 'exc_module': module}
+    error = outcome_in(json.dumps({'into': 'one', 'status': 'FAILURE', 'result': stored}), task).result
+    assert task.backend.prepare_exception(error) == stored
+
+
+@pytest.mark.parametrize('text', ['', '[]', 7, '{"into":"one","status":"LATER"}', '{"into":"one","status":"FAILURE"}'])
+def test_an_unreadable_outcome_names_its_header(text):
+    with pytest.raises(DecodeError, match='arpeggio_merged'):
+        outcome_in(text, task_with())
+    assert survivor_of({'arpeggio_merged': text}) in (None, 'one')

@@ -1,0 +1,57 @@
+from types import SimpleNamespace
+
+import pytest
+from billiard.exceptions import TimeLimitExceeded, WorkerLostError
+from celery import Celery
+from celery.app.task import Context
+from redis import ConnectionError
+
+from arpeggio_launcher.endings.ending import Ending
+from arpeggio_launcher.unique.survivors import Survivors
+
+HEADERS = {'id': 'one', 'arpeggio_unique': 'abc celery'}
+
+
+def survivors_with(script):
+    return Survivors(SimpleNamespace(prefix='', client=SimpleNamespace(register_script=lambda _: script)))
+
+
+def work():
+    return 7
+
+
+def task_with(**options):
+    return Celery(set_as_current=False).task(name='work', shared=False, lazy=False, **options)(work)
+
+
+def test_a_report_that_fails_does_not_fail_the_task(capsys):
+    def refuse(args):
+        raise ConnectionError('away')
+
+    task = task_with()
+    survivors_with(refuse).watch_all_tasks(task.app)
+    task.push_request(HEADERS)
+    assert task.run() == 7
+    assert 'could not be reported' in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ('options', 'ending', 'said'),
+    [
+        ({}, Ending('Raised', error=WorkerLostError()), ['Ended']),
+        ({}, Ending('Stopped'), ['Gone']),
+        ({}, Ending('Requeued'), []),
+        ({}, Ending('Retrying'), []),
+        ({}, Ending('Raised', error=ValueError(), was_traced=True), []),
+        ({'reject_on_worker_lost': True}, Ending('Raised', error=WorkerLostError()), []),
+        ({'acks_late': True}, Ending('Raised', error=TimeLimitExceeded()), ['Ended']),
+        ({'acks_late': True, 'acks_on_failure_or_timeout': False}, Ending('Raised', error=TimeLimitExceeded()), []),
+    ],
+)
+def test_the_main_process_reports_once_and_only_what_is_final(options, ending, said):
+    calls = []
+    survivors = survivors_with(lambda args: calls.append(args[3]))
+    request = SimpleNamespace(id='one', task=task_with(**options), request_dict=HEADERS, _context=Context(HEADERS))
+    survivors.report_if_final(request, ending)
+    survivors.report_if_final(request, ending)
+    assert calls == said
