@@ -128,6 +128,15 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
     expect(seen[row]).toEqual(rows[row]);
   });
 
+  if (kind.options.pool === 'threads')
+    test('a message that a leaving worker returns is the first of its key again', async () => {
+      const send = (id: string): string => `rare.apply_async(['${id}'], {'tenant': 't'}, task_id='${id}')`;
+      await python(`${send('one')}; parked(${send('two')}); print(0)`);
+      await pods.get('pod-a')?.stop(90_000);
+      await openBroker().tendLines('celery');
+      expect(await client.zrange(`${keys.lines('celery')}line$=t`, '0', '-1')).toEqual(['one', 'two']);
+    });
+
   if (kind !== prefork) return;
 
   test('a merged attempt names its survivor, and a merged failure is no dead letter', async () => {

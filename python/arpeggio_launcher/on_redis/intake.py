@@ -34,7 +34,7 @@ class RedisIntake(Intake):
     def __init__(self, pod: Pod, books: Books, orders: Orders, isolation: Isolation, screening: Screening) -> None:
         super().__init__(pod, orders, isolation)
         self._held = HeldMessages(books)
-        self.lost_connection = LostConnection(books, self._held)
+        self.lost_connection = LostConnection(books, self._held, orders)
         self.taker: Taker | None = None
         self._books = books
         self._screening = screening

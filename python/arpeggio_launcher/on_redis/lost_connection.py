@@ -13,16 +13,19 @@ from kombu.transport import virtual
 from kombu.transport.redis import Channel, QoS
 
 from ..books_of_held_messages import Books
+from ..orders import Orders
 from ..running_tasks import requests_in_work
-from ..shared_with_operator import DELIVERIES_HEADER, TAG_START
+from ..shared_with_operator import DEATHS_HEADER, DELIVERIES_HEADER, TAG_START
 from ..suspects.losses import count_in
 from .held_messages import HeldMessages
 
 
 class LostConnection:
-    def __init__(self, books: Books, held: HeldMessages) -> None:
+    def __init__(self, books: Books, held: HeldMessages, orders: Orders) -> None:
         self._books = books
         self._held = held
+        self._orders = orders
+        self._is_restoring = False
         # Messages that could not go back and that kombu itself has booked, such as those of the app's own consumers.
         self._left_behind: set[str] = set()
 
@@ -40,7 +43,7 @@ class LostConnection:
                 qos._delivered.pop(request.message.delivery_tag, None)
         for tag in list(self._books.to_remove):
             qos._delivered.pop(tag, None)
-        tags = list(qos._delivered)
+        tags, self._is_restoring = list(qos._delivered), True
         try:
             return restore(qos, *args, **kwargs)
         except Exception:  # The broker itself is away.
@@ -48,7 +51,17 @@ class LostConnection:
             qos._delivered.clear()
             return None
         finally:
+            self._is_restoring = False
             self._held.give_up(tags)
+
+    def keep_place_in_line(
+        self, restore: Callable[..., Any], channel: Channel, payload: dict[str, Any], *args: Any, **kwargs: Any
+    ) -> Any:
+        """Without a count of deaths, the lines take a redelivered message for one that its task has requeued."""
+        headers, (_exchange, queue) = payload.get('headers'), args[:2]
+        if self._is_restoring and isinstance(headers, dict) and self._orders.has_key_rules(queue):
+            headers.setdefault(DEATHS_HEADER, [headers.get('retries') or 0, 0])
+        return restore(channel, payload, *args, **kwargs)
 
     def return_left_behind(self, channel: Channel) -> None:
         for tag in list(self._left_behind):

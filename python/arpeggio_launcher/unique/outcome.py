@@ -150,7 +150,9 @@ def _result_in(fields: dict[str, Any], task: Task, is_binary_step: bool) -> Any:
     if 'binary' not in fields:
         return fields.get('result')
     value = decode_stored(base64.b64decode(fields['binary']))
-    return value if is_binary_step else loads(dumps(value, cls=_ArraysAsLists))
+    with contextlib.suppress(TypeError):  # Celery 5.2 cannot store bytes, and says so if it has to.
+        return value if is_binary_step else loads(dumps(value, cls=_ArraysAsLists))
+    return value
 
 
 def _error_in(stored: dict[str, Any]) -> BaseException:

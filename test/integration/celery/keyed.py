@@ -92,7 +92,7 @@ def last(self, name, version):
 
 
 @app.task(name='rare', bind=True, rate_limit='1/h')
-def rare(self, name):
+def rare(self, name, tenant=None):
     pass_gate(self, name)
     return self.request.id
 
