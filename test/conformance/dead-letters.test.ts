@@ -1,5 +1,8 @@
+import { createHash } from 'node:crypto';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { dropOldLetters } from '#io/brokers/redis/dead-letters.ts';
+import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { markLength } from '#core/queue-contents/content-name.ts';
+import { dropOldLetters, sendLetterAgain } from '#io/brokers/redis/dead-letters.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { dropOldDeadLetters } from '#operator/maintenance/drop-old-dead-letters.ts';
 import { benchOf } from '../support/job-bench.ts';
@@ -77,4 +80,14 @@ describe('old dead letters', () => {
     await expect.poll(left).toEqual(['1']);
     bench.end();
   });
+});
+
+test.each([mergedHeader, uniqueHeader])('a letter with the header %s is sent again as a new call', async (name) => {
+  const client = redis.client();
+  const letter = JSON.stringify({ reason: 'Failed', text: JSON.stringify({ headers: { id: 'a', [name]: 'x' } }) });
+  const mark = createHash('sha1').update(`${letter.length}:${letter}`).digest('hex').slice(0, markLength);
+  await client.lpush(list, letter);
+  await sendLetterAgain(client, { list, mark }, { list: 'mail', bell: undefined });
+  const { headers } = JSON.parse((await client.rpop('mail')) ?? '') as { readonly headers: object };
+  expect([headers, name in headers]).toMatchObject([{ id: 'a' }, false]);
 });

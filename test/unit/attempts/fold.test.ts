@@ -4,10 +4,10 @@ import { addDuration, noDurations, quantileMs } from '#core/attempts/fold/durati
 import { countSince, withFailures } from '#core/attempts/fold/failure-groups.ts';
 import { followWorker, type ClusterFacts, type Followed } from '#core/attempts/fold/follow-worker.ts';
 import { QueueWaits } from '#core/attempts/fold/queue-waits.ts';
-import type { EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
+import { packAttempts, unpackAttempts, type EndedAttempt } from '#core/attempts/fold/recorded-attempt.ts';
 import { judgeSilence, silentAfterMs } from '#core/attempts/fold/silent-worker.ts';
 import { withAttempts } from '#core/attempts/fold/task-profile.ts';
-import type { NoteBatch } from '#core/attempts/note-batch.ts';
+import { decodeBatch, type NoteBatch } from '#core/attempts/note-batch.ts';
 import { showSummary } from '#core/attempts/show/show-summary.ts';
 import { selectorValue } from '#core/attempts/show/selector-value.ts';
 import { taskSelectionOf } from '#core/attempts/show/task-selection.ts';
@@ -42,6 +42,14 @@ function follow(first: Partial<NoteBatch>, ...later: readonly Partial<NoteBatch>
     nowMs,
   });
 }
+
+test('a merged call names its survivor, and counts neither as a failure nor with a time', () => {
+  const note = { ...returned, attempt: 'Raised', error: 'Boom()', mergedInto: 'first' };
+  const { ended, worker } = follow({ notes: decodeBatch(JSON.stringify({ notes: [note] }))?.notes ?? [] });
+  expect(unpackAttempts(packAttempts(ended))).toMatchObject([{ state: 'Merged', mergedInto: 'first' }]);
+  const [{ tally } = {}] = withAttempts(undefined, ended).releases;
+  expect([worker.failed, tally]).toMatchObject([0, { failed: 0, other: 1, waited: noDurations() }]);
+});
 
 describe('an attempt that has begun', () => {
   test.each<[string, readonly Partial<NoteBatch>[], readonly string[], number]>([

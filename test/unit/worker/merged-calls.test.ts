@@ -1,0 +1,150 @@
+import { describe, expect, test, vi } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { binaryHeader, encodeBinaryValue } from '#core/celery/binary-value.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { celeryException } from '#core/celery/exception.ts';
+import { valuesAboveHeader } from '#core/celery/large-value.ts';
+import { mergedHeader, MOST_MERGED_RESULT_BYTES, uniqueHeader } from '#core/celery/merged-call.ts';
+import { keyHeader, onLostHeader } from '#core/celery/task-message.ts';
+import type { EndOutcome } from '#core/execution/outcome.ts';
+import { settle } from '#core/execution/settle.ts';
+import type { Consumer } from '#io/brokers/broker.ts';
+import type { SurvivorEnd } from '#io/brokers/key-lines/key-lines.ts';
+import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
+import { Delayed, delayedBounds } from '../../../worker-image/runtime/delayed.ts';
+import { LargeValues } from '../../../worker-image/runtime/large-values.ts';
+import { receive } from '../../../worker-image/runtime/receive.ts';
+import { reportSurvivor } from '../../../worker-image/runtime/report-survivor.ts';
+import type { WorkerPorts } from '../../../worker-image/runtime/worker-ports.ts';
+import { HandClock } from '../../support/hand-clock.ts';
+
+const json = (value: unknown): JsonText => JSON.stringify(value) as JsonText;
+const context = { nowMs: 0, newId: () => 'new', arityOf: () => undefined, origin: 'here' };
+const boom = { exception: { type: 'Boom', messageText: json([1]), module: 'app' }, traceback: 'there' };
+
+function portsOf(endSurvivor: Consumer['endSurvivor']) {
+  const [clock, warn] = [new HandClock(), vi.fn<() => void>()];
+  const ports = { consumer: { endSurvivor }, log: { warn }, after: clock.after.bind(clock) };
+  return { clock, warn, ports: ports as unknown as WorkerPorts };
+}
+
+/** What a worker that knows no task makes of a message with these headers. */
+function received(id: string, headers: Readonly<Record<string, unknown>>) {
+  const named = new Map(Object.entries(headers).map(([name, value]) => [name, json(value)]));
+  const draft = { id, task: 'work', argsText: json([]), kwargsText: json({}), queue: 'q', deliveryTag: id };
+  const text = encodeTaskMessage({ ...draft, headers: named });
+  const made = receive({ text }, { tasks: new Map(), isRevoked: () => false, nowMs: 0 });
+  if (made.todo !== 'End') throw new Error(made.todo);
+  return made;
+}
+
+function survivor(outcome: EndOutcome, headers: Readonly<Record<string, unknown>> = {}) {
+  const { message } = received('first', { [uniqueHeader]: 'abc q', ...headers });
+  return { message, outcome, ended: settle(message, outcome, context).ended };
+}
+
+async function reportOf(...given: Parameters<typeof survivor>): Promise<string | undefined> {
+  const ends: SurvivorEnd[] = [];
+  const { ports } = portsOf((end) => Promise.resolve(void ends.push(end)));
+  await reportSurvivor(survivor(...given), ports);
+  return ends[0] && (ends[0].outcome?.() ?? 'Gone');
+}
+
+describe('a survivor', () => {
+  const retried = { kind: 'Retried', afterSeconds: 1, isBare: false, ...boom } as const;
+
+  test.each<[string, EndOutcome]>([
+    ['Boom', { kind: 'Failed', ...boom }],
+    ['Boom', { ...retried, maxRetries: 0 }],
+    ['TimeLimitExceeded', { kind: 'TimedOut', hardSeconds: 1 }],
+    ['WorkerLostError', { kind: 'Lost', message: 'gone' }],
+    ['PoisonMessage', { kind: 'Poisonous', deaths: 3, isTriedElsewhere: false }],
+  ])('shares its failure %s, which makes no second dead letter', async (type, outcome) => {
+    const merged = received('second', { [mergedHeader]: await reportOf(outcome) });
+    const { ended, deadLetter } = settle(merged.message, merged.outcome as EndOutcome, context);
+    const { resultText, traceback } = survivor(outcome).ended!;
+    expect(merged).toMatchObject({ mergedInto: 'first', outcome: { exception: { type } } });
+    expect([ended, deadLetter]).toMatchObject([{ id: 'second', status: 'FAILURE', resultText, traceback }, undefined]);
+  });
+
+  test.each<[string, EndOutcome]>([
+    ['is terminated', { kind: 'Revoked', reason: 'terminated' }],
+    ['is unknown', { kind: 'NotRegistered' }],
+    ['goes to larger workers', { kind: 'Poisonous', deaths: 1, isTriedElsewhere: true }],
+    ['has lost its arguments', { ...boom, kind: 'Failed', exception: celeryException('ValueUnavailable') }],
+    ['has too long a result', { kind: 'Succeeded', resultText: json('x'.repeat(MOST_MERGED_RESULT_BYTES)) }],
+  ])('leaves no outcome if it %s', async (_name, outcome) => {
+    expect(await reportOf(outcome)).toBe('Gone');
+  });
+
+  test('reports no retry', async () => {
+    expect(await reportOf({ ...retried, maxRetries: 1 })).toBeUndefined();
+  });
+
+  test.each([
+    ['refuses', () => Promise.reject(new Error('no'))],
+    ['never answers', () => new Promise<void>(() => undefined)],
+  ])('ends although the broker %s', async (_name, endSurvivor) => {
+    const { clock, warn, ports } = portsOf(endSurvivor);
+    const reported = reportSurvivor(survivor({ kind: 'Failed', ...boom }), ports);
+    await clock.pause(0);
+    await clock.turn(10_000);
+    await reported;
+    expect(warn).toHaveBeenCalledOnce();
+  });
+});
+
+describe('a merged call', () => {
+  const stepOf = (run: string, more: object) => ({ [keyHeader]: `${run}/step`, ...more });
+  const tensors = [{ dtype: 'I16' as const, shape: [2], data: new Uint8Array([1, 0, 2, 0]) }];
+  const content = encodeBinaryValue({ valueText: json({ $tensor: '0' }), key: '$tensor', tensors });
+  const [large, inBinary] = [{ [valuesAboveHeader]: 2 }, { [binaryHeader]: { isList: false } }];
+
+  test.each([
+    ['large', large, undefined, Buffer.from('[1,2]')],
+    ['binary', inBinary, { content, items: 2 }, Buffer.from(content)],
+  ])('gets a %s result as a value, or in the folder of its own run', async (_name, headers, binary, stored) => {
+    const store = new MemoryValueStore();
+    const values = new LargeValues({ ...portsOf(() => Promise.resolve()).ports, values: store });
+    const returned = { kind: 'Succeeded', resultText: json([1, 2]), ...(binary && { binary }) } as const;
+    const report = await reportOf(await values.store(received('first', stepOf('one', headers)).message, returned));
+    const adopted = (own: object) => {
+      const { message, outcome } = received('second', { [mergedHeader]: report, ...own });
+      return values.adopt(message, outcome as typeof returned);
+    };
+    expect(await adopted({})).toEqual({ kind: 'Succeeded', resultText: '[1,2]' });
+    const [, digest = ''] =
+      /\/other\/([0-9a-f]{64})/.exec(JSON.stringify(await adopted(stepOf('other', headers)))) ?? [];
+    expect(await store.get({ run: 'other', digest })).toEqual(stored);
+  });
+
+  test('keeps the numbers of its result, also after its worker was lost', () => {
+    const report = '{"into": "first", "status": "SUCCESS", "result": [9007199254740993, NaN, 1.0]}';
+    const { outcome } = received('second', {
+      [mergedHeader]: report,
+      [onLostHeader]: 'Fail',
+      arpeggio_deliveries: [0, 1],
+    });
+    expect(outcome).toEqual({ kind: 'Succeeded', resultText: '[9007199254740993, NaN, 1.0]' });
+  });
+
+  test.each(['{"into": "first", "status": "SUCCESS", "encoded": {}}', 'no JSON'])('fails with %s', (report) => {
+    const { outcome } = received('second', { [mergedHeader]: report });
+    expect(outcome).toMatchObject({ kind: 'Failed', exception: { type: 'EncodeError' } });
+  });
+});
+
+test('keys take turns while they wait for the rate limit of their task', () => {
+  const delayed = new Delayed(delayedBounds, new HandClock());
+  const hold = (ids: string): void => {
+    for (const id of ids.split(' ')) {
+      const delivery = { tag: id, queue: 'q', text: '', line: id.slice(0, 1) };
+      delayed.hold({ id, delivery, dueMs: 0, limitedTask: 'work' }, () => undefined);
+    }
+  };
+  const next = (): string | undefined => delayed.takeLimited('work', 0, 1)[0]?.tag;
+  hold('a1 a2 a3 b1 b2 b3');
+  expect(next()).toBe('a1');
+  hold('q1');
+  expect([next(), next(), next(), next()]).toEqual(['b1', 'a2', 'q1', 'b2']);
+});
