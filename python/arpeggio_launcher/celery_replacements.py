@@ -35,7 +35,7 @@ from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
 from .message_origin import note_origin
 from .on_rabbitmq.existing_queues import ExistingQueues
-from .on_rabbitmq.intake import RabbitIntake
+from .on_rabbitmq.keyed_intake import KeyedIntake
 from .on_rabbitmq.new_servers import make_exclusive
 from .on_rabbitmq.send_anew import note_sent_anew, return_or_send_anew
 from .on_redis.free_slots import FreeSlots
@@ -71,7 +71,7 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _for_changing_servers(parts)
     if isinstance(parts.intake, RedisIntake):
         yield from _on_redis(parts.intake, parts.pod)
-    if isinstance(parts.intake, RabbitIntake):
+    if isinstance(parts.intake, KeyedIntake):
         yield from _for_queues_of_rabbitmq(parts)  # First, so that the wrappers of the intake are called before these.
         yield from _on_rabbitmq(parts.intake)
     yield from _for_the_schedule(parts)
@@ -194,8 +194,10 @@ def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
     yield rely_on('kombu.transport.redis:QoS._delivered')
 
 
-def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:
+def _on_rabbitmq(intake: KeyedIntake) -> Iterator[Replacement]:
     yield wrap('celery.worker.consumer.tasks:Tasks.start', intake.start_listening)
+    yield wrap('kombu:Consumer._basic_consume', intake.consume_unless_lined)
+    yield wrap('celery.worker.consumer:Consumer.create_task_handler', intake.park_before_celery)
     on_close = (intake.forget_waiting, intake.keep_slots, intake.settle_broken_connection)
     yield wrap('celery.worker.consumer:Consumer.on_close', *on_close)
     yield wrap('kombu.transport.pyamqp:Message.ack', intake.held.acknowledge)
@@ -204,7 +206,7 @@ def _on_rabbitmq(intake: RabbitIntake) -> Iterator[Replacement]:
     yield wrap('kombu.transport.pyamqp:Transport.qos_semantics_matches_spec', lambda *_: True)
     yield wrap('kombu.pidbox:Mailbox.get_queue', make_exclusive)
     yield wrap('kombu.pidbox:Mailbox.get_reply_queue', make_exclusive)
-    yield rely_on('kombu:Consumer._basic_consume')
+    yield rely_on('kombu:Message._reraise_error')
     yield rely_on('kombu.transport.pyamqp:Channel._on_basic_cancel_ok')
     yield rely_on('celery.worker.state:task_reserved')
 

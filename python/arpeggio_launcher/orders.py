@@ -14,9 +14,12 @@ class Orders:
         self._rests_until = 0.0
 
     def update(self, rest_ms: int, has_withdrawn: bool, queue_rules: dict[bytes, bytes]) -> None:
-        self.queue_rules = {queue.decode(): rule for queue, rule in queue_rules.items()}
+        self.take_rules(queue_rules)
         self.has_withdrawn = has_withdrawn
         self._rests_until = time.monotonic() + max(0, rest_ms) / 1000
+
+    def take_rules(self, queue_rules: dict[bytes, bytes]) -> None:
+        self.queue_rules = {queue.decode(): rule for queue, rule in queue_rules.items()}
 
     def must_rest(self) -> bool:
         """A pod that is about to be removed takes no messages."""

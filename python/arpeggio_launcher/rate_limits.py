@@ -79,6 +79,10 @@ class RateLimits:
     def has_room(self) -> bool:
         return self._count < self._room
 
+    def beyond_room(self, is_meant: Callable[[Request], bool]) -> int:
+        """For how many of these waiting tasks the worker takes no other message."""
+        return max(0, sum(map(is_meant, self.waiting())) - self._room) if self._count > self._room else 0
+
     def take_all(self) -> list[Request]:
         """For the end of a connection. The next one has a new prefetch count."""
         requests, self._lines, self._count = self.waiting(), {}, 0

@@ -24,7 +24,7 @@ from .large_values.store import ValueStore
 from .large_values.volume import Volume
 from .lease import Lease
 from .locked_out import LockedOut
-from .on_rabbitmq.intake import RabbitIntake
+from .on_rabbitmq.keyed_intake import KeyedIntake
 from .on_redis.intake import RedisIntake
 from .orders import Orders
 from .patient_sending import PatientSending
@@ -55,7 +55,7 @@ class WorkerParts:
         self.sending = PatientSending(books, servers.broker_url, pod.options.get('leaveSeconds'))
         orders, isolation = Orders(), Isolation(books)
         self.intake: Intake = (
-            RabbitIntake(pod, books, orders, isolation, start_of_results(servers.results_prefix))
+            KeyedIntake(pod, books, orders, isolation, self.screening, start_of_results(servers.results_prefix))
             if servers.is_rabbitmq
             else RedisIntake(pod, books, orders, isolation, self.screening)
         )

@@ -87,7 +87,7 @@ class RabbitIntake(Intake):
             if request in state.reserved_requests:
                 continue  # It runs.
             if self._is_discarded(request):
-                self.held.remove(request.message)  # Otherwise its copy would wait for this worker for ever.
+                self.give_up(request)  # Otherwise its copy would wait for this worker for ever.
             else:
                 self._remembered.add(request)
                 state.task_reserved(request)
@@ -146,8 +146,11 @@ class RabbitIntake(Intake):
             # A message that may not go back waits in the pool instead, where the books have it.
             self._surplus.append(Waiting(request, since or time.monotonic()))
         elif self._enter(request):
-            self._handed_over.add(request)
-            self._hand_over(request)
+            self._begin(request)
+
+    def _begin(self, request: Request) -> None:
+        self._handed_over.add(request)
+        self._hand_over(request)
 
     def _enter(self, request: Request) -> bool:
         """Enters the message into the books if its task may begin. Otherwise keeps, drops or returns it."""
@@ -161,6 +164,10 @@ class RabbitIntake(Intake):
             state.revoked.add(request.id)  # So Celery does not run it.
         elif verdict is Verdict.HELD:
             self._blocked.append(Waiting(request, time.monotonic()))
+        elif verdict is Verdict.PARK:  # The rule is new: see `keyed_intake.py`.
+            self._blocked.append(Waiting(request, time.monotonic()))
+            with contextlib.suppress(*REDIS_ERRORS):
+                self._orders.take_rules(self._books.read_rules())
         elif verdict is Verdict.SHUT:
             self._limits.note_shut(queue, again_ms)
             self._leave_shut_queue(request, queue)
@@ -178,7 +185,10 @@ class RabbitIntake(Intake):
 
     def _in_work(self) -> list[Request]:
         handed_over = [each for each in snapshot_of(state.reserved_requests) if each in self._handed_over]
-        return [each for each in handed_over if each not in self._remembered or self.held.has(each.message)]
+        return [each for each in handed_over if each not in self._remembered or self._holds(each)]
+
+    def _holds(self, request: Request) -> bool:
+        return self.held.has(request.message)
 
     def _is_full(self) -> bool:
         return self._pod.acks_late and len(self._in_work()) >= self._pod.slots

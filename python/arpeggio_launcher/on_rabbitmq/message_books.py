@@ -35,6 +35,9 @@ class Verdict(Enum):
     ENDED = 'Ended'
     SHUT = 'Shut'
     UNSURE = 'Unsure'
+    PARK = 'Park'
+    PARKED = 'Parked'
+    NO_RULE = 'NoRule'
 
     @property
     def is_entered(self) -> bool:
@@ -53,6 +56,8 @@ class Held:
     queue: str
     entry: str
     is_released: bool = False
+    # It comes from the lines of its queue (`lined_messages.py`).
+    is_lined: bool = False
     # The operator has taken this worker for gone, and emptied its books.
     is_returned: bool = False
 
@@ -71,6 +76,8 @@ class MessageBooks:
         self._take = books.client.register_script(shared.TAKE_FROM_RABBIT_LUA)
         self._finish = books.client.register_script(shared.FINISH_ON_RABBIT_LUA)
         self._keep = books.client.register_script(shared.KEEP_ON_RABBIT_LUA)
+        self._park = books.client.register_script(shared.PARK_FROM_RABBIT_LUA)
+        self._lined_head = shared.TAG_START + books.incarnation + ':'
         worker = {'prefix': books.prefix, 'pod': pod_uid, 'results': start_of_results}
         self._worker = json.dumps({**worker, 'runsEqualCalls': True, 'olderFormat': 'Done'})
         # What this worker really has, by tag.
@@ -84,8 +91,8 @@ class MessageBooks:
 
     def enter(self, message: Message, queue: str, known_copies: int | None = None) -> Answer:
         """If the task may run, the headers of its message say afterwards what happened to it before."""
-        tag, call = tag_of(message), call_of(message)
-        asked = {'tag': tag, 'call': call, 'id': tag.rpartition('.')[0], 'queue': queue, **_arrival_of(message)}
+        asked = described(message, queue)
+        tag, call = asked['tag'], asked['call']
         if known_copies is not None:
             asked['knownCopies'] = known_copies
         with self._lock:
@@ -100,6 +107,32 @@ class MessageBooks:
             if verdict.is_entered:
                 self._held[tag] = Held(call, queue, entry)
         return Answer(verdict, answer.get('againMs', 0), answer.get('copies', 0))
+
+    def note_lined(self, tag: str, call: str, queue: str, entry: str) -> None:
+        """For a message that the script for Redis has entered into the books. Never raises."""
+        asked = {'tag': tag, 'call': call, 'queue': queue, 'isLined': True}
+        with self._lock, contextlib.suppress(*REDIS_ERRORS):
+            self._held[tag] = Held(call, queue, entry, is_lined=True)
+            self.tell_finished()
+            self._run(self._take, [{**asked, 'id': call.rpartition('#')[0].rpartition('.')[0]}], [])
+
+    def finish_lined(self, tag: str, over_seconds: int, leaves_book: bool) -> bool:
+        """Returns whether Redis has heard it. Otherwise it does so before any other request."""
+        with self._lock, contextlib.suppress(*REDIS_ERRORS):
+            leaving = _leaving(tag, self._held.pop(tag).call, over_seconds)
+            self._finished.append(Finished({**leaving, 'leavesBook': leaves_book}))
+            self.tell_finished()
+            return True
+        return False
+
+    def park(self, request: dict[str, Any], messages: list[dict[str, Any]], texts: list[str]) -> dict[str, Any]:
+        with self._lock:
+            self.tell_finished()
+        answer: dict[str, Any] = json.loads(self._run(self._park, messages, texts, **request))
+        return answer
+
+    def read_rules(self) -> dict[bytes, bytes]:
+        return dict(self._books.client.hgetall(self._books.prefix + shared.QUEUE_RULES_KEY))
 
     def look_at(self, queue: str) -> Answer:
         """Whether a task of this queue could begin now."""
@@ -145,7 +178,8 @@ class MessageBooks:
         with self._lock:
             self.tell_finished()
             recorded = {tag.decode() for tag in self._books.client.hkeys(self._books.messages_key)}
-            self._finished += [self._ended_unheard(tag) for tag in recorded if not self.has(tag.rstrip(RELEASED))]
+            unknown = [tag for tag in recorded if not self.has(tag.rstrip(RELEASED))]
+            self._finished += [self._ended_unheard(tag) for tag in unknown if not tag.startswith(self._lined_head)]
             self.tell_finished()
             lacking = {
                 tag: held
@@ -164,7 +198,13 @@ class MessageBooks:
 
     def _enter_again(self, lacking: dict[str, Held]) -> None:
         messages = [
-            {'tag': tag, 'call': held.call, 'queue': held.queue, 'isReleased': held.is_released}
+            {
+                'tag': tag,
+                'call': held.call,
+                'queue': held.queue,
+                'isReleased': held.is_released,
+                'isLined': held.is_lined,
+            }
             for tag, held in lacking.items()
         ]
         are_kept = json.loads(self._run(self._keep, messages, [held.entry for held in lacking.values()]))
@@ -180,8 +220,8 @@ class MessageBooks:
             raise
         return answers[0]
 
-    def _run(self, script: Any, messages: Iterable[dict[str, Any]], texts: Iterable[str]) -> Any:
-        request = json.dumps({'now': round(time.time(), 3), 'messages': list(messages)}, ensure_ascii=False)
+    def _run(self, script: Any, messages: Iterable[dict[str, Any]], texts: Iterable[str], **more: Any) -> Any:
+        request = json.dumps({'now': round(time.time(), 3), 'messages': list(messages), **more}, ensure_ascii=False)
         return script(keys=[self._books.messages_key, self._books.index_key], args=[self._worker, request, *texts])
 
 
@@ -190,6 +230,13 @@ def may_be_copy(message: Message) -> bool:
     deliveries = count_in(message.headers, shared.DELIVERIES_HEADER)
     is_sent_again = deliveries == 0 or (deliveries is not None and message.headers.get('redelivered') is True)
     return bool(message.delivery_info.get('redelivered')) or is_sent_again
+
+
+def described(message: Message, queue: str) -> dict[str, Any]:
+    """What the scripts need to tell a copy from a new call."""
+    tag = tag_of(message)
+    asked = {'tag': tag, 'call': call_of(message), 'id': tag.rpartition('.')[0], 'queue': queue}
+    return {**asked, **_arrival_of(message)}
 
 
 def _arrival_of(message: Message) -> dict[str, Any]:

@@ -17,6 +17,9 @@ class QueueLimits:
     def has_rules(self, queue: str) -> bool:
         return queue in self._orders.queue_rules
 
+    def has_lines(self, queue: str) -> bool:
+        return self._orders.has_key_rules(queue)
+
     def note_shut(self, queue: str, again_ms: int) -> None:
         self._shut_until[queue] = time.monotonic() + again_ms / 1000
 
@@ -27,7 +30,7 @@ class QueueLimits:
         if time.monotonic() < self._shut_until.get(queue, 0):
             return False
         answer = self._books.look_at(queue)
-        if answer.verdict is Verdict.SHUT:
+        if answer.verdict in (Verdict.SHUT, Verdict.PARK):
             self.note_shut(queue, answer.again_ms)
             return False
         self._shut_until.pop(queue, None)

@@ -34,9 +34,11 @@ def return_or_send_anew(reject: Callable[..., None], message: Message, requeue: 
     return None
 
 
-def note_sent_anew(make: Callable[..., None], message: Message, *args: Any, **kwargs: Any) -> None:
+def note_sent_anew(make: Callable[..., None], message: Message, raw: Any, *args: Any, **kwargs: Any) -> None:
     """Such a message may be the copy of one that another worker runs, like one that RabbitMQ has returned."""
-    make(message, *args, **kwargs)
+    make(message, raw, *args, **kwargs)
+    if message.headers.get('compression') and not message.errors:
+        message.compressed_body = raw.body  # For `parking.py`.
     if message.headers.pop(SENT_ANEW_HEADER, None):
         message.delivery_info['redelivered'] = True
 

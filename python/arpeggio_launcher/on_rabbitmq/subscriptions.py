@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import time
+from typing import Any, Callable
 
-from kombu import Consumer
+from kombu import Consumer, Queue
 from kombu.message import Message
 
 from .queue_limits import QueueLimits
@@ -18,6 +19,7 @@ class Subscriptions:
         self.consumer = consumer
         self._limits = limits
         self._stopped_at: float | None = None
+        self._to_park: Queue = None
 
     @property
     def is_stopped(self) -> bool:
@@ -38,14 +40,37 @@ class Subscriptions:
             self.consumer.channel.basic_cancel(tag, nowait=True)
 
     def stop(self) -> None:
+        """Parking takes no slot, so it goes on."""
         for queue in list(self.consumer._active_tags):
-            self.leave(queue)
+            if not self._limits.has_lines(queue):
+                self.leave(queue)
         self._stopped_at = time.monotonic()
 
-    def listen(self) -> None:
-        """Listens to all queues whose limits let a task begin now."""
-        consumer = self.consumer
+    def listen(self) -> bool:
+        """Listens to all queues whose limits let a task begin now. Returns whether it has begun with any."""
+        consumer, before = self.consumer, len(self.consumer._active_tags)
         for queue in list(consumer._queues.values()):
-            if queue.name not in consumer._active_tags and self._limits.may_begin(queue.name):
+            is_wanted = queue.name not in consumer._active_tags and not self._limits.has_lines(queue.name)
+            if is_wanted and self._limits.may_begin(queue.name):
                 consumer._basic_consume(queue, no_ack=consumer.no_ack, nowait=True)
         self._stopped_at = None
+        return len(consumer._active_tags) > before
+
+    def listen_to_park(self, name: str) -> None:
+        self._to_park = self.consumer._queues.get(name)
+        try:
+            if self._to_park:
+                self.consumer._basic_consume(self._to_park, no_ack=False, nowait=True)
+        finally:
+            self._to_park = None
+
+    def consume(self, consume: Callable[..., Any], consumer: Consumer, queue: Queue, *args: Any, **kwargs: Any) -> Any:
+        """Celery listens to all its queues. Beside the operator, that would change the order of parked messages."""
+        if consumer is self.consumer and queue is not self._to_park and self._limits.has_lines(queue.name):
+            return None
+        return consume(consumer, queue, *args, **kwargs)
+
+    def max_priority_of(self, name: str) -> int:
+        queue = self.consumer._queues.get(name)
+        most = queue and (queue.max_priority or (queue.queue_arguments or {}).get('x-max-priority'))
+        return most if isinstance(most, int) else 0

@@ -39,13 +39,13 @@ class Taken(NamedTuple):
 class HeldMessages:
     """The thread of Celery's consumer asks and reads. Any thread may give up and compare."""
 
-    def __init__(self, books: Books) -> None:
+    def __init__(self, books: Books, waits_for_bells: bool = False) -> None:
         # The request whose answer has not been read.
         self.request: Request | None = None
         self._books = books
         self._head = shared.TAG_START + books.incarnation + ':'
         self._void_key = books.prefix + shared.VOID_KEY + books.incarnation
-        self._worker = {turns: self._worker_input(turns) for turns in (False, True)}
+        self._worker = {turns: self._worker_input(turns, waits_for_bells) for turns in (False, True)}
         self._list_tags = books.client.register_script(shared.LIST_TAGS_LUA)
         self._hand_back = books.client.register_script(shared.HAND_BACK_LUA)
         # Of the tags below this number, `Books.held` has those that the worker holds. Others are on their way.
@@ -114,9 +114,15 @@ class HeldMessages:
                     books.forget(tag)
                 elif entry:
                     text = _text_in(entry)
-                    move = [tag, books.prefix + list_of(queue, text), books.prefix + shared.BELL_KEY + queue, text]
-                    self._hand_back(keys=[books.messages_key, books.index_key], args=move)
+                    self.hand_back(tag, queue, list_of(queue, text), text)
             self._compared = state
+
+    def hand_back(self, tag: str, queue: str, list_name: str, text: bytes) -> None:
+        """Moves a message from the books to the front of a list."""
+        books = self._books
+        move = [tag, books.prefix + list_name, books.prefix + shared.BELL_KEY + queue, text]
+        self._hand_back(keys=[books.messages_key, books.index_key], args=move)
+        books.held.discard(tag)
 
     def _unknown(self) -> list[tuple[str, str]]:
         """The tags with their queues, in the order in which they were taken."""
@@ -127,7 +133,7 @@ class HeldMessages:
         numbered = sorted((int(each['number']), each[0], each['queue']) for each in found if each)
         return [(tag, queue) for number, tag, queue in numbered if number < known_below]
 
-    def _worker_input(self, takes_turns: bool) -> str:
+    def _worker_input(self, takes_turns: bool, waits_for_bells: bool) -> str:
         books, prefix = self._books, self._books.prefix
         worker = {
             'tagHead': self._head,
@@ -140,6 +146,7 @@ class HeldMessages:
             'enlisting': books.enlisting,
             'takesTurns': takes_turns,
             'mostBytes': MOST_BYTES,
+            **({'bells': prefix + shared.BELL_KEY} if waits_for_bells else {}),
         }
         return json.dumps(worker, separators=(',', ':'))
 

@@ -1,0 +1,81 @@
+"""Calls a function in the loop of Celery's consumer, at a time or as soon as any thread asks for it.
+
+Before kombu 5.7, a thread cannot wake that loop. With greenlets there is none, so a greenlet runs one for this alone.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import socket
+import threading
+import time
+from typing import Callable
+
+from kombu.asynchronous import Hub
+
+from ..pod_status import log
+
+
+class Alarm:
+    def __init__(self, hub: Hub | None, call: Callable[[], None]) -> None:
+        self.hub = hub or Hub()
+        self.is_closed = False
+        self._call = call
+        self._rings_at = math.inf
+        self._has_own_loop = hub is None
+        self._reader, self._writer = socket.socketpair()
+        self._writer.setblocking(False)
+        self.hub.add_reader(self._reader.fileno(), self._read)
+        if self._has_own_loop:
+            threading.Thread(target=self._loop, daemon=True).start()
+
+    def ring(self) -> None:
+        """The loop serves its other files in between, however often this is called."""
+        with contextlib.suppress(OSError):  # It rings already, or is closed.
+            self._writer.send(b'.')
+
+    def ring_after(self, seconds: float) -> None:
+        """Only for the loop's own thread. An earlier time that is set already stands for this one."""
+        at = time.monotonic() + seconds
+        if seconds <= 0:
+            self.ring()
+        elif at < self._rings_at:
+            self._rings_at = at
+            self.hub.call_later(seconds, self._ring_in_time, at)
+
+    def close(self) -> None:
+        self.is_closed = True
+        if self._has_own_loop:
+            self.ring()
+        else:
+            self._close_files()
+
+    def _ring_in_time(self, at: float) -> None:
+        if at == self._rings_at:
+            self._rings_at = math.inf
+            self.ring()
+
+    def _read(self) -> None:
+        self._reader.recv(4096)
+        if not self.is_closed:
+            self._call()
+
+    def _loop(self) -> None:
+        turns = self.hub.create_loop()
+        while not self.is_closed:
+            try:
+                next(turns)
+            except Exception as error:  # Celery's own loop notices a broken connection by itself.
+                log(f'a message that waited for its key could not be taken: {error!r}')
+                turns = self.hub.create_loop()
+                time.sleep(1)
+                self.ring()
+        self._close_files()
+        self.hub.close()
+
+    def _close_files(self) -> None:
+        with contextlib.suppress(AttributeError, KeyError, OSError, ValueError):  # Celery may have reset its loop.
+            self.hub.remove(self._reader.fileno())
+        self._reader.close()
+        self._writer.close()

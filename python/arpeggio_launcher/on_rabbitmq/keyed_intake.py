@@ -1,0 +1,177 @@
+"""Adds the queues with `perKey` or `unique` to the intake of a worker on RabbitMQ.
+
+Their messages go to Redis first (`parking.py`), and come from there (`line_taker.py`). A worker asks Redis as soon as a
+slot is free, so these queues would get every slot. They take turns with those that RabbitMQ delivers instead.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import time
+from typing import Any, Callable
+
+from celery.worker import state
+from celery.worker.consumer import Consumer
+from celery.worker.consumer.tasks import Tasks
+from celery.worker.request import Request
+from kombu.message import Message
+
+from ..books_of_held_messages import Books
+from ..intake import is_shutting_down
+from ..orders import Orders
+from ..pod import Pod
+from ..redis_errors import REDIS_ERRORS
+from ..suspects.isolation import Isolation
+from ..unreadable.screening import Screening
+from .intake import RabbitIntake
+from .line_taker import LineTaker, Room
+from .lined_messages import LinedMessage, LinedMessages
+from .parking import Parking, queues_with_lines
+
+# For so long a free slot waits for RabbitMQ after the worker has begun to listen again.
+DELIVERY_SECONDS = 0.1
+
+
+class KeyedIntake(RabbitIntake):
+    def __init__(
+        self, pod: Pod, books: Books, orders: Orders, isolation: Isolation, screening: Screening, start_of_results: str
+    ) -> None:
+        super().__init__(pod, books, orders, isolation, start_of_results)
+        self._own_books = books
+        done_seconds = math.ceil(pod.options.get('doneSeconds') or 10)
+        self._lined = LinedMessages(books, self._books, screening, done_seconds, self.note_place_free)
+        self._parking = Parking(self._books, orders)
+        # A connection gets one when one of its queues has lines.
+        self._taker: LineTaker | None = None
+        self._is_turn_of_rabbitmq = False
+        self._awaits_rabbitmq_until = 0.0
+
+    def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
+        self._stop_taking()
+        with contextlib.suppress(*REDIS_ERRORS):  # The first report comes only after Celery has begun to listen.
+            self._orders.take_rules(self._books.read_rules())
+        super().start_listening(start, step, consumer)
+        self._parking.begin(self._subscriptions)
+        self._start_taking()
+
+    def consume_unless_lined(self, *args: Any, **kwargs: Any) -> Any:
+        return self._subscriptions.consume(*args, **kwargs)
+
+    def park_before_celery(self, create: Callable[..., Any], *args: Any, **kwargs: Any) -> Callable[[Message], Any]:
+        return self._parking.divert(create(*args, **kwargs), self._move_to_parking)
+
+    def settle_broken_connection(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
+        self._stop_taking()
+        self._parking.doubt_acknowledgements()
+        closed = super().settle_broken_connection(on_close, consumer)
+        self._lined.give_up(lambda message: message.request is None)  # Such a message waits in Celery's timer.
+        return closed
+
+    def give_up(self, request: Request) -> None:
+        if _is_lined(request):
+            self._lined.give_up(lambda message: message is request.message)
+        else:
+            super().give_up(request)
+
+    def expect_settlement(self, request: Request, returns: bool) -> None:
+        taker = self._taker
+        if _is_lined(request):
+            if not returns and not request.task.acks_late:
+                self._acknowledged_early.append(self.tag_of(request))
+            self._lined.settle(request.message, returns)
+            return
+        super().expect_settlement(request, returns)
+        if taker:
+            taker.note_free_slot()
+
+    def note_place_free(self) -> None:
+        taker = self._taker
+        if taker:
+            taker.ask_soon()
+
+    def may_still_receive(self) -> bool:
+        return super().may_still_receive() or self._lined.may_still_receive()
+
+    def tag_of(self, request: Request) -> str:
+        return str(request.message.delivery_tag) if _is_lined(request) else super().tag_of(request)
+
+    def compare_record(self) -> None:
+        super().compare_record()
+        self._lined.compare()
+
+    def end(self) -> None:
+        # What a cold shutdown may have cut off is left to the operator, which knows when the task has stopped.
+        if state.should_terminate is None:
+            self._lined.give_up(lambda message: not (message.request and message.request.time_start))
+        super().end()
+
+    def _take(self, request: Request, since: float | None = None) -> None:
+        if not _is_lined(request):
+            super()._take(request, since)
+        elif request.message.acknowledged:
+            state.task_ready(request)  # It has gone back, and will come again.
+        else:
+            request.message.request = request
+            self._begin(request)
+
+    def _begin(self, request: Request) -> None:
+        self._is_turn_of_rabbitmq, self._awaits_rabbitmq_until = _is_lined(request), 0
+        super()._begin(request)
+
+    def _holds(self, request: Request) -> bool:
+        return not request.message.acknowledged if _is_lined(request) else super()._holds(request)
+
+    def _look_at_waiting(self) -> None:
+        self._move_to_parking()
+        super()._look_at_waiting()
+        self._start_taking()
+        with contextlib.suppress(*REDIS_ERRORS):
+            self._parking.tend(queues_with_lines(self._consumer, self._orders))
+
+    def _start_taking(self) -> None:
+        if self._taker is None and queues_with_lines(self._consumer, self._orders):
+            self._taker = LineTaker(self._consumer, self._own_books, self._lined, self._orders, self._room)
+
+    def _stop_taking(self) -> None:
+        taker, self._taker = self._taker, None
+        if taker:
+            taker.close()
+
+    def _move_to_parking(self) -> None:
+        """For the requests that the worker got before it knew that their queue has rules by key."""
+        for waiting in (self._surplus, self._blocked) if self._orders.queue_rules else ():
+            for each in [each for each in waiting if self._orders.has_key_rules(self.queue_of(each.request))]:
+                waiting.remove(each)
+                state.task_ready(each.request)
+                self._parking.add(each.request.message)
+
+    def _room(self) -> Room:
+        """Raises `REDIS_ERRORS`."""
+        pod = self._pod
+        if self._orders.must_rest() or self._isolation.needs_room() or is_shutting_down():
+            return Room(0, 0)
+        if self._is_turn_of_rabbitmq and not self._is_full():
+            self._give_turn_to_rabbitmq()
+        in_work = self._in_work()
+        free = pod.slots - len(in_work) - self.rate_limits.beyond_room(_is_lined)
+        if time.monotonic() < self._awaits_rabbitmq_until:
+            free = 0
+        elif not (pod.acks_late or self._is_turn_of_rabbitmq or any(map(_is_lined_and_unbegun, in_work))):
+            free = max(free, 1)  # With early acknowledgements, RabbitMQ keeps the pool's own queue filled.
+        return Room(min(free, 1) if self._isolation.running or pod.pool_type == 'solo' else free, len(in_work))
+
+    def _give_turn_to_rabbitmq(self) -> None:
+        """A worker with long tasks listens only while it has a free slot."""
+        if self._surplus:
+            self._take(*self._surplus.pop(0))
+        elif self._subscriptions.is_stopped and self._subscriptions.listen():
+            self._awaits_rabbitmq_until = time.monotonic() + DELIVERY_SECONDS
+
+
+def _is_lined(request: Request) -> bool:
+    return isinstance(request.message, LinedMessage)
+
+
+def _is_lined_and_unbegun(request: Request) -> bool:
+    return _is_lined(request) and not request.time_start

@@ -1,0 +1,162 @@
+"""Takes the messages of queues with `perKey` or `unique` from their lines in Redis, while RabbitMQ is connected."""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import random
+import time
+from typing import Any, Callable, NamedTuple
+
+from celery.worker.consumer import Consumer
+from redis.exceptions import NoScriptError
+
+from ..books_of_held_messages import Books
+from ..on_redis.held_messages import Taken
+from ..on_redis.list_watch import ListWatch
+from ..orders import Orders
+from ..pod_status import log
+from ..redis_errors import REDIS_ERRORS
+from ..shared_with_operator import BELL_KEY, TAKE_FROM_REDIS_LUA
+from .alarm import Alarm
+from .lined_messages import LinedMessages
+from .parking import queues_with_lines
+
+TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
+MOST_AT_ONCE = 64
+LOOK_SECONDS = 1
+# While no bell is watched, or the worker has no room.
+POLL_SECONDS = 0.1
+# A bell wakes all idle workers. One that was woken in vain so often in a row polls once before it watches again.
+MOST_VAIN_WAKES = 3
+
+
+class Room(NamedTuple):
+    free: int
+    at_work: int
+
+
+class LineTaker:
+    """Serves one connection. `room` says how many messages the worker may take now."""
+
+    def __init__(
+        self,
+        consumer: Consumer,
+        books: Books,
+        messages: LinedMessages,
+        orders: Orders,
+        room: Callable[[], Room],
+    ) -> None:
+        self._tasks = consumer.task_consumer
+        self._messages = messages
+        self._orders = orders
+        self._consumer = consumer
+        self._room = room
+        self._bells = books.prefix + BELL_KEY
+        pool = books.client.connection_pool
+        # Without a client, which might repeat a request whose answer was lost, and overwrite its tags.
+        self._connection = pool.connection_class(**pool.connection_kwargs)
+        self._due_at = 0.0
+        # Doubles while more messages wait, so that idle workers share a few messages.
+        self._at_once = 1
+        self._wakes = 0
+        self._errors = 0
+        self._alarm = Alarm(consumer.hub, self._look)
+        self._watch = ListWatch(books.client, self._alarm.hub, None, self._hear_bell)
+        self._alarm.ring()
+
+    def ask_soon(self) -> None:
+        """For any thread."""
+        self._due_at = 0
+        self._alarm.ring()
+
+    def note_free_slot(self) -> None:
+        """For any thread."""
+        if time.monotonic() >= self._due_at:
+            self._alarm.ring()
+
+    def close(self) -> None:
+        self._alarm.close()
+        self._watch.close()
+        if not self._messages.held.request:  # Otherwise a greenlet waits for the answer, and ends the connection.
+            self._connection.disconnect()
+
+    def _hear_bell(self) -> None:
+        self._wakes += 1
+        self.ask_soon()
+
+    def _look(self) -> None:
+        if time.monotonic() >= self._due_at:
+            queues = queues_with_lines(self._consumer, self._orders)
+            room = Room(0, 0)
+            with contextlib.suppress(*REDIS_ERRORS):
+                room = self._room() if queues and self._tasks.on_message else room
+            if room.free <= 0:
+                self._alarm.ring_after(POLL_SECONDS if queues else LOOK_SECONDS)
+                return
+            self._due_at = time.monotonic() + LOOK_SECONDS
+            self._take(queues, room)
+        self._alarm.ring_after(self._due_at - time.monotonic())
+
+    def _take(self, queues: list[str], room: Room) -> None:
+        weights = {queue: self._orders.weight_of(queue) for queue in queues}
+        # The queue that comes first is served first. Those with a higher weight come first more often.
+        queues = sorted(queues, key=lambda queue: -(random.random() ** (1 / weights[queue])))
+        most = min(room.free, self._at_once) if len(set(weights.values())) == 1 else 1
+        try:
+            messages, facts = self._ask(queues, most, room.at_work)
+        except REDIS_ERRORS as error:
+            self._errors += 1
+            if self._errors == 1:
+                self._due_at = 0  # The server may only have closed an idle connection.
+            elif self._errors == 2:
+                log(f'tasks wait, because the Redis of the results does not answer: {error}')
+            return
+        self._errors = 0
+        if 'withdrawn' in facts:
+            self._orders.has_withdrawn = True  # The next report would say so too late for these messages.
+        if not self._alarm.is_closed:
+            self._plan(queues, messages, facts)
+        self._deliver(messages)
+
+    def _ask(self, queues: list[str], most: int, at_work: int) -> tuple[list[Taken], dict[str, Any]]:
+        held = self._messages.held
+        inputs = self._messages.ask(queues, most, at_work)
+        try:
+            try:
+                answer = self._run('EVALSHA', TAKE_SHA, *inputs)
+            except NoScriptError:
+                answer = self._run('EVAL', TAKE_FROM_REDIS_LUA, *inputs)
+        except BaseException:
+            held.abandon_request()
+            self._connection.disconnect()
+            raise
+        assert held.request
+        return held.read(held.request, answer)
+
+    def _run(self, *command: Any) -> Any:
+        self._connection.send_command(*command)
+        return self._connection.read_response()
+
+    def _plan(self, queues: list[str], messages: list[Taken], facts: dict[str, Any]) -> None:
+        """A task that has ended during the request has made the next one due already."""
+        self._at_once = min(2 * self._at_once, MOST_AT_ONCE) if 'hasMore' in facts else 1
+        polls = 'rests' in facts or 'leavesSome' in facts or (not messages and self._wakes > MOST_VAIN_WAKES)
+        if messages or polls:
+            self._wakes = 0
+        waits = [0.0 if 'hasMore' in facts else facts.get('againMs', 1000 * LOOK_SECONDS) / 1000]
+        waits += [each['againMs'] / 1000 for each in facts.get('limited', ()) if each['againMs']]
+        if min(waits) > 0 and (polls or not self._watch.watch([self._bells + queue for queue in sorted(queues)])):
+            waits.append(POLL_SECONDS)
+        self._due_at = min(self._due_at, time.monotonic() + min(waits))
+
+    def _deliver(self, messages: list[Taken]) -> None:
+        left = list(messages)
+        try:
+            while left and not self._alarm.is_closed:
+                self._messages.deliver(left.pop(0), self._tasks)
+        finally:
+            if left:
+                self._messages.held.give_up(each.tag for each in left)
+            if self._alarm.is_closed:
+                self._connection.disconnect()

@@ -1,0 +1,158 @@
+"""The messages that a worker has taken from the lines of a queue with `perKey` or `unique`.
+
+RabbitMQ no longer has them. So they are settled in the books alone, at once and with or without a connection to
+RabbitMQ, and return through the front of their list in Redis to their lines.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+from base64 import b64decode
+from typing import Any, Callable
+
+from celery.worker.request import Request
+from kombu import Consumer
+from kombu.message import Message
+
+from ..books_of_held_messages import Books
+from ..message_origin import ORIGIN
+from ..on_redis.held_messages import HeldMessages, Taken
+from ..redis_errors import REDIS_ERRORS
+from ..shared_with_operator import DELIVERIES_HEADER, PRIORITY_SEPARATOR
+from ..suspects.losses import count_in
+from ..unreadable.screening import Screening
+from .book_entries import call_of
+from .message_books import MessageBooks
+
+# The endings of a queue's lists. A message may come back to any: the lines know it by its id, and keep its urgency.
+STEPS = ('', *(f'{PRIORITY_SEPARATOR}{rank}' for rank in range(1, 10)))
+
+
+class LinedMessage(Message):
+    """Its `delivery_tag` is its tag in the books."""
+
+    def __init__(self, envelope: dict[str, Any], taken: Taken, tasks: Consumer, owner: LinedMessages) -> None:
+        properties, body = envelope['properties'], envelope.get('body')
+        body = body if isinstance(body, str) else ''
+        super().__init__(
+            body=b64decode(body) if properties.get('body_encoding') == 'base64' else body,
+            delivery_tag=taken.tag,
+            content_type=envelope.get('content-type'),
+            content_encoding=envelope.get('content-encoding'),
+            delivery_info={'redelivered': False, **properties['delivery_info'], ORIGIN: taken.queue},
+            properties=properties,
+            headers=dict(envelope.get('headers') or {}),  # Celery adds to them.
+            postencode='utf-8',
+            accept=tasks.accept,
+            channel=tasks.channel,
+        )
+        self.taken = taken
+        # Known once Celery's pool is to get its task.
+        self.request: Request = None
+        self._raw = envelope
+        self._owner = owner
+
+    def ack(self, multiple: bool = False) -> None:
+        self._owner.settle(self, returns=False)
+
+    def reject(self, requeue: bool = False) -> None:
+        self._owner.settle(self, returns=requeue)
+
+    def requeue(self) -> None:
+        self.reject(requeue=True)
+
+
+class LinedMessages:
+    """Any thread may settle and compare."""
+
+    def __init__(
+        self, books: Books, calls: MessageBooks, screening: Screening, done_seconds: int, on_settled: Callable[[], None]
+    ) -> None:
+        """`on_settled` is called when a message has left, so that the next one of its key may begin."""
+        self.held = HeldMessages(books, waits_for_bells=True)
+        self._on_settled = on_settled
+        self._books = books
+        self._calls = calls
+        self._screening = screening
+        self._done_seconds = done_seconds
+        self._unsettled: dict[str, LinedMessage] = {}
+        # A worker that has never met such a queue compares nothing.
+        self._is_used = False
+
+    def ask(self, queues: list[str], most: int, at_work: int) -> list[Any]:
+        """See `HeldMessages.ask`. What a lost answer has left in the books goes back first, to keep its place."""
+        self._is_used = True
+        self.compare()
+        return self.held.ask(queues, STEPS, most, at_work, True, [])
+
+    def deliver(self, taken: Taken, tasks: Consumer) -> None:
+        """What kombu does with a message of RabbitMQ."""
+        envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._books.forget(taken.tag))
+        if envelope is None:
+            return
+        message = self._unsettled[taken.tag] = LinedMessage(envelope, taken, tasks, self)
+        entry = f'[{taken.text.decode(errors="replace")}, "", {json.dumps(taken.queue)}]'
+        self._calls.note_lined(taken.tag, call_of(message), taken.queue, entry)
+        try:
+            if message.errors:
+                message._reraise_error(tasks.on_decode_error)
+            else:
+                tasks.on_message(message)
+        except Exception:
+            self.give_up(lambda each: each is message and each.request is None)
+            raise
+
+    def settle(self, message: LinedMessage, returns: bool) -> None:
+        """Never raises: what Redis does not hear now, it hears with a later report."""
+        if self._unsettled.pop(message.delivery_tag, None) is None:
+            return
+        message._state, message.request = 'REQUEUED' if returns else 'ACK', None
+        if returns:
+            self._requeue(message.taken)
+        else:
+            self._remove(message.delivery_tag)
+        self._on_settled()
+
+    def give_up(self, is_meant: Callable[[LinedMessage], bool]) -> None:
+        """Returns messages whose tasks have not begun, as they were. Never raises."""
+        for tag, message in list(self._unsettled.items()):
+            if is_meant(message) and self._unsettled.pop(tag, None) is not None:
+                message._state = 'REQUEUED'
+                self._calls.finish_lined(tag, 0, leaves_book=False)
+                self.held.give_up([tag])
+        with contextlib.suppress(*REDIS_ERRORS):
+            self.compare()
+
+    def may_still_receive(self) -> bool:
+        return self._is_used and (bool(self.held.request) or self.held.is_unsure())
+
+    def compare(self) -> None:
+        """Returns what the books have and this worker has not. `MessageBooks` enters again what they have lost."""
+        if self._is_used:
+            self.held.compare_record(lambda queue, _: queue)
+
+    def _remove(self, tag: str) -> None:
+        books = self._books
+        books.to_remove.add(tag)
+        # A task that is acknowledged before its end keeps its place, which only `Books` sees to.
+        is_early = tag in books.early.running
+        if is_early:
+            self._calls.finish_lined(tag, self._done_seconds, leaves_book=False)
+            books.forget(tag)
+        elif self._calls.finish_lined(tag, self._done_seconds, leaves_book=True):
+            books.held.discard(tag)
+            books.to_remove.discard(tag)
+
+    def _requeue(self, taken: Taken) -> None:
+        self._calls.finish_lined(taken.tag, 0, leaves_book=False)
+        envelope = json.loads(taken.text)
+        # As kombu marks it on Redis, so that it goes to the back of its line and does not count as cut off.
+        headers = envelope['headers'] = envelope.get('headers') or {}
+        envelope['properties']['delivery_info']['redelivered'] = headers['redelivered'] = True
+        if count_in(headers, DELIVERIES_HEADER) is None:
+            headers[DELIVERIES_HEADER] = [headers.get('retries') or 0, 0]
+        try:
+            self.held.hand_back(taken.tag, taken.queue, taken.queue, json.dumps(envelope).encode())
+        except REDIS_ERRORS:
+            self.held.give_up([taken.tag])

@@ -1,0 +1,218 @@
+"""Moves the messages of a queue with `perKey` or `unique` from RabbitMQ into its lines, while the operator does not.
+
+That takes no slot, and Celery does not see these messages. `io/brokers/rabbitmq/held-messages/park.lua` has the rules.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import re
+import time
+from base64 import b64encode
+from collections import deque
+from typing import Any, Callable
+
+from celery.worker.consumer import Consumer
+from kombu.message import Message
+
+from ..eta_schedule.entries import text_on_rabbit
+from ..message_origin import origin_of
+from ..orders import Orders
+from ..pod_status import log
+from ..redis_errors import REDIS_ERRORS
+from .book_entries import call_of
+from .channel_probe import ChannelProbe
+from .held_messages import UNSURE_SECONDS
+from .lined_messages import LinedMessage
+from .message_books import MessageBooks, Verdict, described
+from .subscriptions import Subscriptions
+
+ASK_SECONDS = 0.4
+# The key of a message that was sent with a `countdown` to a quorum queue begins with the delay, in bits.
+DELAY = re.compile(r'^(?:[01]\.){28}')
+
+
+class Parking:
+    _subscriptions: Subscriptions
+    # What Celery does with a message.
+    _handle: Callable[[Message], Any]
+
+    def __init__(self, books: MessageBooks, orders: Orders) -> None:
+        self._books = books
+        self._orders = orders
+        # In the order of their arrival.
+        self._waiting: list[Message] = []
+        self._is_at_work = False
+        self._asked_at = 0.0
+        self._troubles: dict[str, str] = {}
+        # By queue, whether the last answer said that a worker should listen.
+        self._listens: dict[str, bool] = {}
+        # The last parked calls with their times, and what Redis has yet to hear of such calls.
+        self._parked: deque[tuple[float, str]] = deque(maxlen=10_000)
+        self._news: dict[str, list[str]] = {}
+
+    def begin(self, subscriptions: Subscriptions) -> None:
+        """For a new connection. RabbitMQ has returned what the last one had."""
+        self._subscriptions, self._waiting, self._listens, self._asked_at = subscriptions, [], {}, 0
+
+    def divert(self, handle: Callable[[Message], Any], before: Callable[[], None]) -> Callable[[Message], Any]:
+        """Returns the handler of messages. `before` adds the older messages that the worker has."""
+        self._handle = handle
+
+        def handle_or_park(message: Message) -> Any:
+            if isinstance(message, LinedMessage) or not self._orders.has_key_rules(origin_of(message)):
+                return handle(message)
+            before()
+            self.add(message)
+            return self.park_waiting()
+
+        return handle_or_park
+
+    def add(self, message: Message) -> None:
+        # As it came: the launcher may have given it the real name of its task.
+        message.headers = message.properties.get('application_headers') or message.headers
+        if 'task' not in message.headers:
+            with contextlib.suppress(Exception):
+                message.decode()  # In protocol 1 the body has the id.
+        self._waiting.append(message)
+        self._waiting.sort(key=lambda each: each.delivery_tag)
+
+    def park_waiting(self) -> None:
+        """Never raises an error of Redis. With greenlets, a second caller leaves its messages to the first."""
+        if self._is_at_work:
+            return
+        self._is_at_work = True
+        seen: set[Message] = set()
+        stuck: set[str] = set()
+        try:
+            while True:
+                message = next((each for each in self._waiting if each not in seen), None)
+                if message is None:
+                    return
+                seen.add(message)
+                if origin_of(message) not in stuck and not self._park(message):
+                    stuck.add(origin_of(message))
+        except REDIS_ERRORS:
+            pass  # `tend` tries again.
+        finally:
+            self._is_at_work = False
+
+    def tend(self, queues: list[str]) -> None:
+        """Listens to those of the queues with rules by key that nobody else parks. Raises `REDIS_ERRORS`."""
+        if not (queues or self._listens or self._waiting) or time.monotonic() - self._asked_at < ASK_SECONDS:
+            return
+        self._asked_at = time.monotonic()
+        self.park_waiting()
+        for queue in set(self._listens).difference(queues):
+            self._follow(queue, False)
+            del self._listens[queue]
+        for queue in queues:
+            self._ask(queue, [], [])
+            if self._listens[queue]:
+                self._subscriptions.listen_to_park(queue)
+
+    def doubt_acknowledgements(self) -> None:
+        """The connection has ended, and RabbitMQ may send again what it was told to forget last."""
+        since = time.monotonic() - UNSURE_SECONDS
+        calls = [call for at, call in self._parked if at > since]
+        self._parked.clear()
+        self._waiting = []
+        if calls:
+            self._news = {'doubted': self._news.get('doubted', []) + calls}
+            with contextlib.suppress(*REDIS_ERRORS):
+                self._books.park({'queue': '', **self._news}, [], [])
+                self._news = {}
+
+    def _park(self, message: Message) -> bool:
+        """Returns whether later messages of its queue may be parked now."""
+        if hasattr(message, 'probe') and not message.probe.is_answered():
+            return False
+        queue, answer = origin_of(message), self._ask_about(message)
+        verdict = Verdict(answer['verdict'])
+        if verdict is Verdict.UNSURE:
+            message.known_copies, message.probe = answer['copies'], ChannelProbe(message.channel)
+        elif verdict is Verdict.HELD and self._subscriptions.queue_of(message):
+            self._subscriptions.leave(queue)  # It uses up the prefetch count of this subscription, not of the next.
+        if verdict in (Verdict.UNSURE, Verdict.SHUT, Verdict.HELD) or message not in self._waiting:
+            return verdict is Verdict.HELD
+        self._waiting.remove(message)
+        if verdict is Verdict.NO_RULE:
+            self._handle(message)
+        else:
+            self._acknowledge(message, verdict)
+        return True
+
+    def _ask_about(self, message: Message) -> dict[str, Any]:
+        queue = origin_of(message)
+        asked = {**described(message, queue), 'priority': message.properties.get('priority') or 0}
+        if hasattr(message, 'known_copies'):
+            asked['knownCopies'] = message.known_copies
+        answer: dict[str, Any] = self._ask(queue, [asked], [_text_of(message, queue)])['answers'][0]
+        if answer['verdict'] == 'Lost':
+            message.headers.update(json.loads(answer['headers']))
+            answer = self._ask(queue, [{**asked, 'knowsLoss': True}], [_text_of(message, queue)])['answers'][0]
+        return answer
+
+    def _acknowledge(self, message: Message, verdict: Verdict) -> None:
+        call = call_of(message)
+        self._parked.append((time.monotonic(), call))
+        with contextlib.suppress(Exception):  # Celery's loop notices a broken connection by itself.
+            message.ack()
+            if verdict is Verdict.PARKED:
+                self._news.setdefault('acknowledged', []).append(call)
+
+    def _ask(self, queue: str, messages: list[dict[str, Any]], texts: list[str]) -> dict[str, Any]:
+        """What has arrived is parked also beyond the bound: to give it back would let others overtake it."""
+        news, self._news = self._news, {}
+        request = {'queue': queue, 'exceeds': True, 'maxPriority': self._subscriptions.max_priority_of(queue), **news}
+        try:
+            answer = self._books.park(request, messages, texts)
+        except REDIS_ERRORS as error:
+            if str(error) != self._troubles.get(queue):
+                self._troubles[queue] = str(error)
+                log(f'messages of {queue} cannot be parked in the Redis of the results now: {error}')
+            self._news = {name: news.get(name, []) + self._news.get(name, []) for name in {*news, *self._news}}
+            for each in messages:
+                self._note_unanswered(each['call'])
+            raise
+        self._troubles.pop(queue, None)
+        has_rule = 'room' in answer
+        if has_rule != self._orders.has_key_rules(queue):
+            self._orders.take_rules(self._books.read_rules())
+        self._follow(queue, has_rule and answer['listens'])
+        return answer
+
+    def _note_unanswered(self, call: str) -> None:
+        """Redis may have parked it all the same, so the next request must look for it."""
+        for message in self._waiting:
+            if call_of(message) == call:
+                message.delivery_info['redelivered'] = True
+                return
+
+    def _follow(self, queue: str, listens: bool) -> None:
+        """A subscription from before the rule ends too: running tasks may have used up its prefetch count."""
+        if not (listens and self._listens.get(queue)):
+            self._subscriptions.leave(queue)
+        self._listens[queue] = listens
+
+
+def queues_with_lines(consumer: Consumer, orders: Orders) -> list[str]:
+    """Somebody may have told the worker to leave a queue alone."""
+    tasks = consumer.task_consumer
+    return [name for name in list(tasks._queues) if orders.has_key_rules(name)] if tasks and orders.queue_rules else []
+
+
+def _text_of(message: Message, queue: str) -> str:
+    """The same as the operator parks (`textFromAmqp`), or the two could give one message different keys."""
+    payload, info = json.loads(text_on_rabbit(message, queue)), message.delivery_info
+    properties = payload['properties']
+    properties['delivery_info'] = {'exchange': info['exchange'], 'routing_key': DELAY.sub('', info['routing_key'])}
+    if message.headers.get('redelivered') is True:
+        properties['delivery_info']['redelivered'] = True
+    if message.properties.get('expiration') is not None:
+        properties['expiration'] = message.properties['expiration']
+    if hasattr(message, 'compressed_body'):
+        payload['body'] = b64encode(message.compressed_body).decode()
+        payload['headers']['compression'] = message.headers['compression']
+    return json.dumps(payload)
