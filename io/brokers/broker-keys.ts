@@ -101,6 +101,16 @@ export class BrokerKeys {
     return `${this.#prefix}arp:parked:${call}`;
   }
 
+  /** With RabbitMQ: the queues of which messages were parked, by the second at which that was last tried. */
+  get parkedQueues(): string {
+    return `${this.#prefix}arp:parked-queues`;
+  }
+
+  /** With RabbitMQ: messages on their way back to it, after the rules by key have gone (`rabbitmq/parking/unpark.lua`). */
+  unparked(queue: string): string {
+    return `${this.#prefix}arp:unparked:${queue}`;
+  }
+
   /** With RabbitMQ: how a queue is to be made, by its name; absent for one without wishes. */
   get wishes(): string {
     return `${this.#prefix}arp:wishes`;

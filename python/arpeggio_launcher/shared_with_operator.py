@@ -1783,19 +1783,23 @@ local isFull = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
 for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', noteOf(name), ACKNOWLEDGED_SECONDS) end
 for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', noteOf(name), '', 'EX', DOUBTED_SECONDS) end
 local lines = openLines(prefix, queue, rule, serverTime())
-if request.aloneMs == 0 then redis.call('DEL', lines.parkerKey) end
+local parker, caller = redis.call('GET', lines.parkerKey), request.parker or ''
+if request.aloneMs == 0 and parker == caller then redis.call('DEL', lines.parkerKey) end
 if not hasKeyRules(rule) then
   local answers = {}
   for at in ipairs(request.messages) do answers[at] = {verdict = 'NoRule'} end
   return cjson.encode({answers = answers[1] and answers, listens = true})
 end
-if (request.aloneMs or 0) > 0 then redis.pcall('SET', lines.parkerKey, '', 'PX', request.aloneMs) end
+local isAlone = not parker or (request.aloneMs or request.parker) and (parker == caller or caller == '') or false
+if isAlone and (request.aloneMs or 0) > 0 then redis.pcall('SET', lines.parkerKey, caller, 'PX', request.aloneMs) end
+redis.pcall('ZADD', prefix .. 'arp:parked-queues', serverTime()[1], queue)
 local function endingOf(rank) return rank > 0 and '\6\22' .. math.min(rank, 9) or '' end
 local endings = {}
 for rank = 0, 9 do endings[rank + 1] = endingOf(rank) end
 lines.tend(endings)
-if request.aloneMs and request.maxPriority then lines.state.maxPriority = request.maxPriority + 1 end
-local maxPriority = lines.state.maxPriority > 0 and lines.state.maxPriority - 1 or request.maxPriority or 0
+if request.maxPriority and not isFull then lines.state.maxPriority = request.maxPriority end
+local wish = cjson.decode(redis.call('HGET', prefix .. 'arp:wishes', queue) or '{}')
+local maxPriority = wish.maxPriority or tonumber((wish.arguments or {})['x-max-priority']) or lines.state.maxPriority
 local function isInLine(message, text)
   local entry = lines.entryOf(message.id)
   if not entry or entry.attempt ~= string.match(message.call, '^(.*)#') then return false end
@@ -1837,7 +1841,7 @@ for at, message in ipairs(request.messages) do
 end
 if hasParked then ring(prefix .. 'arp:bell:' .. queue) end
 local room = (isFull or lines.hasWorkLeft) and 0 or lines.room()
-local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and lines.needsParker()}
+local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and isAlone}
 lines.close()
 return cjson.encode(reading)
 """

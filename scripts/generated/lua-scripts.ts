@@ -38,6 +38,7 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   scheduleFunctions: 'io/brokers/redis/schedule-functions.lua',
   tendLines: 'io/brokers/key-lines/tend-lines.lua',
   linesById: 'io/brokers/key-lines/by-id.lua',
+  unpark: 'io/brokers/rabbitmq/parking/unpark.lua',
   ring: 'io/brokers/redis/ring.lua',
   writeObjectless: 'io/objectless/redis/write.lua',
   writeSmall: 'io/objectless/redis/write-small.lua',
@@ -63,8 +64,9 @@ const constants: Readonly<Record<string, number | string>> = {
   ...{ MESSAGES_A_CALL, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
   ...{ LINES_KEY: keys.lines('').slice(0, -1), LINED_QUEUES_KEY: keys.linedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
   ...{ BELL_KEY: keys.bell(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
-  ...{ PARKED_KEY: keys.parked(''), UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
   ...{ YIELDED_HEADER: yieldedHeader, DEATHS_HEADER: deathsHeader },
+  ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },
+  ...{ WISHES_KEY: keys.wishes, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
   ...{ LOG_NAMESPACE_BYTES: logLimits.namespaceBytes, LOG_AGE_MS: logLimits.ageMs },
 };
 

@@ -7,7 +7,7 @@
 --                The mark is the message's id, unless another message here has that too
 --   order        a sorted set: all marks by their score, which is `rank * RANK + number of arrival`
 --   line$<key>   a sorted set: the marks that wait for nothing but their key's turn
---   parker       exists while the operator moves the messages of RabbitMQ here. It expires by itself
+--   parker       names who moves the messages of RabbitMQ here. It expires by itself
 --   newcomers, turns, full, later, started, running, taken, workers, places$<worker>   see `turns.lua`
 --   calls, timers, merged$<number>, ended, outcomes                                    see `unique.lua`
 -- A key is `=` and its text, the empty text for messages without one, or `?` for those that cannot be read.
@@ -40,7 +40,7 @@ local function openLines(prefix, queue, rule, time)
   -- lined        how many marks are in the lines of keys
   -- merged       how many messages were ever merged
   -- mergedSince  see `unique.lua`
-  -- maxPriority  of the queue on RabbitMQ, plus one. 0 while the operator has not said it (`park.lua`)
+  -- maxPriority  of the queue on RabbitMQ, as a parker has found it (`park.lua`)
   local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
   local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
   for at, name in ipairs(fields) do

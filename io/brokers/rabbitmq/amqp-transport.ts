@@ -46,7 +46,7 @@ export interface AmqpTransport {
   /** `onClosed` is called whenever one of its channels is gone. */
   feed(queues: readonly string[], onClosed?: () => void): AmqpFeed;
   /** For single messages of one queue. Close what it returns. */
-  tap(queue: string): QueueTap;
+  tap(queue: string, onClosed?: () => void): QueueTap;
   /**
    * Keeps a channel open until it is closed, for remote control and events. While the server takes no messages, it answers
    * nothing on this channel. `setup` runs for each new channel: now, and after each break. If it throws, the channel is closed
@@ -104,7 +104,7 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     count: (queues) => counter.count(queues),
     purge: (queue) => purgeQueue(working, queue),
     feed: (queues, onClosed) => new QueuesFeed({ connection: working, queues, resend, onClosed }),
-    tap: (queue) => new QueueTap({ connection: working, queue, resend }),
+    tap: (queue, onClosed) => new QueueTap({ connection: working, queue, resend, onClosed }),
     channel: (setup) => LiveChannel.kept(publishing, setup),
     close: async () => {
       await publisher.close();

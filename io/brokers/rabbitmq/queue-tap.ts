@@ -85,6 +85,11 @@ export class QueueTap {
     return this.#woken.length > 0;
   }
 
+  /** Resolves when the consumer that `listen` has begun has ended, and gets no more messages. */
+  get listened(): Promise<void> {
+    return this.#listening;
+  }
+
   /** How many messages count against the prefetch of the consumer that `listen` has begun. */
   get unreleased(): number {
     return this.#heard.length;

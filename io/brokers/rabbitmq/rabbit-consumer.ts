@@ -8,9 +8,10 @@ import { attemptKey, endsWithResult } from '../message-text.ts';
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
-import { overSeconds } from './held-messages/message-books.ts';
+import { mayBeCopy, overSeconds } from './held-messages/message-books.ts';
 import { TakenMessages, type Taken } from './held-messages/taken-messages.ts';
 import { WaitingCopies } from './held-messages/waiting-copies.ts';
+import { WorkerParking } from './parking/worker-parking.ts';
 import { RabbitControl } from './rabbit-control.ts';
 import { openCourier } from './rabbit-courier.ts';
 
@@ -46,11 +47,11 @@ export interface RabbitConsumer extends Consumer {
 
 /**
  * Takes messages from RabbitMQ, and records in Redis which worker has them. Redis also has the messages that were
- * returned, which come first.
+ * returned or parked, which come first.
  */
 export async function openRabbitConsumer(options: RabbitConsumerOptions): Promise<RabbitConsumer> {
   const taken = new TakenMessages({ ...options, keys: new BrokerKeys(options.prefix) });
-  const courier = openCourier(options, (tag) => taken.byTag.has(tag));
+  const courier = openCourier(options, taken);
   const returned = await openRedisConsumer({ ...options, courier });
   return new ConsumerOnRabbit(options, returned, taken);
 }
@@ -72,6 +73,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   readonly #feed: AmqpFeed;
   readonly #control: RabbitControl;
   readonly #taken: TakenMessages;
+  readonly #parking: WorkerParking;
   readonly #waiting = new WaitingCopies<Taken>((message) => this.#leave([message]));
   readonly #acknowledgeAfterMs: number;
   /** Messages that were returned and taken again, until Redis has said which of them are copies. */
@@ -92,6 +94,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     );
     this.#transport = options.transport;
     this.#feed = taken.feed;
+    this.#parking = new WorkerParking({ ...options, feed: taken.feed, parker: returned.incarnation });
     this.#control = new RabbitControl(options);
     this.#acknowledgeAfterMs = options.acknowledgeAfterMs ?? ACKNOWLEDGE_AFTER_MS;
     this.#acknowledgeOld();
@@ -150,7 +153,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   takeFrom(queues: readonly string[]): void {
     // A task that is sent to a queue that does not exist is lost. Celery makes the queue at this moment, too.
     for (const queue of queues) this.#transport.prepare({ queue }).catch(() => undefined);
-    this.#feed.takeFrom(queues);
+    this.#parking.takeFrom(queues);
     // This also ends `awaitWork`, so that the worker waits for the right queues from now on.
     this.#returned.takeFrom(queues);
   }
@@ -191,7 +194,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     for (const { tag } of this.#unconfirmed) this.#taken.byTag.delete(tag);
     // What was returned through Redis must not come from RabbitMQ as well.
     await this.findLost([...this.#taken.byTag.keys()]).catch(() => undefined);
-    await Promise.all([this.#taken.close(), this.#control.close()]);
+    await Promise.all([this.#taken.close(), this.#parking.close(), this.#control.close()]);
   }
 
   async #claimReturned(most: number, atWork: number): Promise<readonly Delivery[]> {
@@ -200,6 +203,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     if (isQuiet) return [];
     this.#quietUntilMs = 0;
     const returned = await this.#returned.claim(most, atWork);
+    if (!this.isResting) this.#parking.follow(this.#returned.parking);
     if (returned.length === 0 && this.#returned.isDrained === true && !this.isResting)
       this.#quietUntilMs = processTimers.nowMs() + TRUST_QUIET_MS;
     return returned;
@@ -226,7 +230,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
       isLate ? messages.map((each) => ({ ...each, isAgain: true })) : messages,
     );
     this.#unconfirmed = [];
-    this.#leave(messages.filter((_each, at) => entered[at]?.verdict === 'Shut'));
+    this.#leave(messages.filter((_each, at) => ['Shut', 'Park'].includes(entered[at]?.verdict ?? '')));
     return messages.flatMap((message, at) => {
       const { tag, queue } = message;
       const { verdict, text } = entered[at] ?? { verdict: 'Run', text: message.text };
@@ -256,7 +260,10 @@ class ConsumerOnRabbit implements RabbitConsumer {
   /** RabbitMQ may have delivered a returned message to another worker as well. That one is enough. */
   async #withoutCopies(returned: readonly Delivery[]): Promise<readonly Delivery[]> {
     if (returned.length === 0) return returned;
-    const again = returned.map(({ tag, queue, text }) => this.#taken.add({ tag, queue, text, isAgain: true }));
+    const again = returned.map(({ tag, queue, text, isLined = false }) => {
+      const isAgain = !isLined || mayBeCopy({ text });
+      return this.#taken.add({ tag, queue, text, isAgain, isLined: !isAgain, isParked: isLined });
+    });
     const entered = await this.#taken.books.enter(again);
     const mayRun = (at: number): boolean => entered[at]?.verdict === 'Run' || entered[at]?.verdict === 'Withdrawn';
     const surplus = again.filter((_each, at) => !mayRun(at));
@@ -267,10 +274,10 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   #tagged(delivery: AmqpDelivery): Taken {
-    const { queue, text, isRedelivered } = delivery;
+    const { queue, text } = delivery;
     const tag = `${tagHead(this.incarnation)}${queue}:${this.#number}`;
     this.#number += 1;
-    const isAgain = isRedelivered || text.includes('"redelivered":true');
+    const isAgain = mayBeCopy(delivery);
     return this.#taken.add({ tag, queue, text, isAgain, delivery, isStillOurs: () => this.#feed.stillHas(delivery) });
   }
 

@@ -12,6 +12,8 @@ import { readOldest } from '../redis/read-oldest.ts';
 import { AbsentMessages } from './absent-messages.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 import { readQueueSettings, type ManagementOptions } from './management-api.ts';
+import { OperatorParking } from './parking/operator-parking.ts';
+import { asBeforeParking, queuesToUnpark } from './parking/unparked-messages.ts';
 import { factsOf } from './queue-settings.ts';
 import { RabbitCanvases } from './rabbit-canvases.ts';
 import { contentsOnRabbit } from './rabbit-contents.ts';
@@ -64,6 +66,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
   const lists = new QueueLists({ client, prefix });
   const absent = new AbsentMessages();
   const left = new LeftMessages({ transport, client, keys });
+  const parking = new OperatorParking({ ...options, queues });
   const thenSend = async (returned: Promise<number>): Promise<number> => {
     const count = await returned;
     await left.send().catch(() => undefined);
@@ -88,8 +91,8 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     hearShutdowns: (listener) => workers.hearShutdowns(listener),
     retire: (podUid, end, upTo) => thenSend(books.retire(podUid, end, upTo)),
     takeBack: (podUid) => thenSend(books.takeBack(podUid)),
-    readDepths: (wanted) => readDepths({ ...options, left, queues }, wanted),
-    tendLines: (queue) => books.tendLines(queue),
+    readDepths: (wanted) => readDepths({ ...options, left, queues, parking }, wanted),
+    tendLines: (queue) => parking.tend(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     prepare: (wish) => queues.make(wish),
     readQueueFacts: management && ((names) => readQueueFacts(management, names)),
@@ -97,7 +100,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     openCanvases: () => new RabbitCanvases({ transport, questions: workers.questions, client, prefix }),
     findFailure: () => transport.findFailure(),
     close: async () => {
-      await workers.close();
+      await Promise.all([workers.close(), parking.close()]);
       await transport.close();
     },
   };
@@ -152,31 +155,29 @@ async function find(
   return (waiting.get(queue) ?? 0) > 0 ? ids : books.find(queue, ids);
 }
 
-async function readDepths(
-  {
-    transport,
-    books,
-    left,
-    queues,
-  }: RabbitOperatorBrokerOptions & {
-    readonly left: LeftMessages;
-    readonly queues: WishedQueues;
-  },
-  wanted: DepthsWanted,
-): Promise<BrokerDepths> {
+interface DepthsPorts extends RabbitOperatorBrokerOptions {
+  readonly left: LeftMessages;
+  readonly queues: WishedQueues;
+  readonly parking: OperatorParking;
+}
+
+async function readDepths(ports: DepthsPorts, wanted: DepthsWanted): Promise<BrokerDepths> {
+  const { transport, books, left, queues, parking } = ports;
   left.sendInTime();
-  const [read, counts, full] = await Promise.all([
+  const [read, counted, full, toUnpark] = await Promise.all([
     books.readDepths(wanted),
     transport.count(wanted.queues),
     queues.findFull(wanted.queues),
+    queuesToUnpark(ports),
   ]);
-  const returned = [...read.waiting].flatMap(([queue, count]) =>
-    count > (read.lines?.get(queue)?.parked ?? 0) ? [queue] : [],
-  );
+  const counts = new Map([...counted].map(([queue, each]) => [queue, parking.countsOf(queue, each)]));
+  const linedQueues = new Set([...(read.linedQueues ?? []), ...toUnpark]);
+  const returned = [...read.waiting].flatMap(([queue, count]) => (count > 0 && !linedQueues.has(queue) ? [queue] : []));
   // A queue that is missing has no count: it is unknown, not empty.
   const sums = [...counts].map(([queue, { waiting }]) => [queue, waiting + (read.waiting.get(queue) ?? 0)] as const);
   const listeners = new Map([...counts].map((each) => [each[0], each[1].listeners]));
-  return { ...read, waiting: new Map(sums), lists: new Map(), unread: new Set(returned), full, listeners };
+  const ofLines = { lines: parking.linesOf(read, counts), linedQueues };
+  return { ...read, ...ofLines, waiting: new Map(sums), lists: new Map(), unread: new Set(returned), full, listeners };
 }
 
 function outgoing(entry: OutboxEntry): readonly Outgoing[] {
@@ -195,7 +196,7 @@ async function sendLists(
   for (const list of await lists.filledListsOf(queue)) {
     // One by one: if RabbitMQ refuses a message, those before it must not be sent again.
     for (const text of await readOldest(client, list)) {
-      await sender.send([{ about: {}, queue, priority: messagePriority(text), text }]);
+      await sender.send([{ about: {}, queue, priority: messagePriority(text), text: asBeforeParking(text) }]);
       await answered(client.lrem(list, -1, text));
       sent += 1;
     }

@@ -5,6 +5,7 @@ import { isEarly } from '#core/scaling/early-work.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { attemptKey, messageEta, messageId, messagePriority } from '../message-text.ts';
+import { answered } from '../redis/answered.ts';
 import { sampleLimits } from '../schedule.ts';
 import type { AmqpDelivery, AmqpTransport } from './amqp-transport.ts';
 import { callOf } from './held-messages/call-of.ts';
@@ -24,6 +25,9 @@ export interface SamplePorts {
  * gives all back. One that is not early ends the sample and is all of it, because the rest may be like it.
  */
 export async function sampleEtasOnRabbit(ports: SamplePorts, queue: string): Promise<readonly string[]> {
+  // Parking moves early messages into the schedule, and a message that is taken for a look would lose its place.
+  const rule = await answered(ports.client.hget(new BrokerKeys(ports.prefix).traffic, queue));
+  if (rule?.endsWith('}') === true) return [''];
   const tap = ports.transport.tap(queue);
   try {
     const taken = await takeWhileEarly(tap);

@@ -79,7 +79,7 @@ export class CeleryBooks {
       tags,
       queueOf: ([, entry]: readonly [string, string]) => this.#queueOf(name, entry),
       mayHaveBegun: (text: string, scoreMs: number) => mayHaveBegun(text, scoreMs, reportedMs),
-      ...(isOfRabbit ? { restore: returnedByRabbit(keys) } : {}),
+      ...(isOfRabbit ? { restore: returnedByRabbit(this.#ports) } : {}),
     };
     const moved = await handBackHeld(this.#ports, held, end);
     if (isOfRabbit) for (const tag of tags) await answered(client.expire(keys.lost(tag), MARKED_SECONDS));

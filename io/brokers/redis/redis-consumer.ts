@@ -13,7 +13,7 @@ import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { answered } from './answered.ts';
 import { heldEntries } from './held-entries.ts';
-import { nothingClaimed, RedisClaims, type Left } from './held-messages/take-messages.ts';
+import { nothingClaimed, RedisClaims, type Left, type Parking } from './held-messages/take-messages.ts';
 import { QueueLists } from './queue-lists.ts';
 import { RedisControl, type RedisControlOptions } from './redis-control.ts';
 import { RedisSchedule } from './redis-schedule.ts';
@@ -47,6 +47,8 @@ export interface RedisConsumer extends Consumer {
   readonly left: ReadonlyMap<string, Left>;
   /** Set if a queue has `perKey` or `unique`: after this time a claim may find a message although no list has got one. */
   readonly againMs: number | undefined;
+  /** With a courier: the queues that had `perKey` or `unique` at the latest claim. */
+  readonly parking: readonly Parking[];
   /** The weights of queues that have one. */
   readonly weights: ReadonlyMap<string, number>;
 }
@@ -83,6 +85,7 @@ class ConsumerOnRedis implements RedisConsumer {
   /** Whether the latest claim found only messages that this worker may not take now. */
   #isPassedOver = false;
   left: ReadonlyMap<string, Left> = new Map();
+  parking: readonly Parking[] = [];
   againMs: number | undefined;
 
   constructor(options: RedisConsumerOptions, lists: QueueLists, incarnation: string) {
@@ -90,7 +93,7 @@ class ConsumerOnRedis implements RedisConsumer {
     this.#keys = new BrokerKeys(options.prefix);
     this.incarnation = incarnation;
     this.#lists = lists;
-    this.#claims = new RedisClaims({ ...options, keys: this.#keys, lists, incarnation });
+    this.#claims = new RedisClaims({ ...options, keys: this.#keys, lists, incarnation, parks: 'courier' in options });
     this.#lines = new RedisLines({ ...options, lists });
     this.#settlements = new RedisSettlements({ ...options, keys: this.#keys, lists });
     const schedule = new RedisSchedule({ ...options, lists, sendDue: options.courier?.sendDue });
@@ -128,6 +131,7 @@ class ConsumerOnRedis implements RedisConsumer {
     this.isResting = claimed === undefined;
     const { deliveries, leavesSome, makesRoom, left, againMs } = claimed ?? nothingClaimed;
     this.left = left;
+    this.parking = claimed?.parking ?? [];
     this.againMs = againMs;
     this.isMakingRoom = makesRoom;
     this.#isPassedOver = leavesSome && deliveries.length === 0;

@@ -33,12 +33,14 @@ export interface TaggedMessage extends Call {
   readonly text: string;
   /** It may have been delivered, or sent, more than once. */
   readonly isAgain: boolean;
+  /** It comes from the lines of its queue, and is no copy. */
+  readonly isLined?: boolean;
   /** Asks whether RabbitMQ still counts it as delivered to this worker. */
   readonly isStillOurs?: () => Promise<boolean>;
 }
 
 /** What to do with a message: see `take.lua`. */
-export type Verdict = 'Run' | 'Withdrawn' | 'Copy' | 'Held' | 'Ended' | 'Shut';
+export type Verdict = 'Run' | 'Withdrawn' | 'Copy' | 'Held' | 'Ended' | 'Shut' | 'Park';
 
 export interface Entered {
   readonly verdict: Verdict;
@@ -52,7 +54,7 @@ export interface Finished extends Pick<TaggedMessage, 'tag' | 'call'> {
   readonly leavesBook?: boolean;
 }
 
-type Answer =
+export type Answer =
   | { readonly verdict: Verdict }
   | { readonly verdict: 'Unsure'; readonly copies: number }
   | { readonly verdict: 'Lost'; readonly headers: string };
@@ -126,12 +128,29 @@ export class MessageBooks {
   }
 
   async #ask<T>(script: RedisScript, request: object, messages: readonly TaggedMessage[]): Promise<readonly T[]> {
-    const args = [this.#worker, JSON.stringify(request), ...messages.map(heldEntry)];
+    const args = [
+      this.#worker,
+      JSON.stringify(request),
+      ...messages.map((each) => (each.isLined === true && script === take ? '' : heldEntry(each))),
+    ];
     return JSON.parse((await answered(script.run(this.#client, this.#book, args))) as string) as T[];
   }
 }
 
-function requestOf({ tag, call, id, queue, text, sending, isAgain, knownCopies, knowsLoss }: Asked): object {
+/** Whether a message may have been delivered, or sent, before. */
+export function mayBeCopy({
+  text,
+  isRedelivered = false,
+}: {
+  readonly text: string;
+  isRedelivered?: boolean;
+}): boolean {
+  return isRedelivered || text.includes('"redelivered":true');
+}
+
+function requestOf(asked: Asked): object {
+  const { tag, call, id, queue, text, sending, isAgain, isLined, knownCopies, knowsLoss } = asked;
+  if (isLined === true) return { tag, call, id, queue, isLined };
   const ofCopy = isAgain ? { isAgain, knowsLoss, endsWithResult: endsWithResult(text) } : {};
   return { tag, call, id, queue, sending, knownCopies, ...ofCopy };
 }
@@ -142,7 +161,8 @@ function heldEntry({ queue, text }: TaggedMessage): string {
   return `[${message}, "", ${JSON.stringify(queue)}]`;
 }
 
-function withHeaders(text: string, more: string): string {
+/** `more` is a JSON object. */
+export function withHeaders(text: string, more: string): string {
   const message = entries(text);
   const headers = entries(message?.get('headers') ?? '');
   if (message === undefined || headers === undefined) return text;

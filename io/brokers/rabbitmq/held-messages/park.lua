@@ -3,8 +3,9 @@
 -- messages as they would be on Redis.
 --
 --   request.queue
---   request.maxPriority   optional: the highest priority that the queue tells apart. Without it, what the operator has said
---   request.aloneMs       from the operator: for so long workers are to leave the queue to it. 0 ends that
+--   request.maxPriority   optional: the highest priority that the queue tells apart. The TaskQueue's comes first
+--   request.aloneMs       optional: for so long others are to leave the queue to the caller, so that the order stays. 0 ends that
+--   request.parker        with it, the name of a worker. Without one the caller is the operator, to which workers give way
 --   request.exceeds       optional: park them also beyond `maxParked`, because they cannot go back
 --   request.acknowledged  optional: calls that were parked, and whose acknowledgement is sent
 --   request.doubted       optional: such calls of which RabbitMQ may not have heard, because the connection broke
@@ -16,7 +17,7 @@
 --     Shut     Redis is full, or `maxParked` is reached
 --     NoRule   the queue has no rules by key any more
 --   room       how many bytes may still be parked. Absent without rules by key
---   listens    whether a worker should take messages of this queue from RabbitMQ now
+--   listens    whether a worker that asks should take messages of this queue from RabbitMQ now
 
 --include ../../key-lines/open-lines.lua
 --include calls.lua
@@ -36,20 +37,24 @@ for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', noteOf
 for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', noteOf(name), '', 'EX', DOUBTED_SECONDS) end
 
 local lines = openLines(prefix, queue, rule, serverTime())
-if request.aloneMs == 0 then redis.call('DEL', lines.parkerKey) end
+local parker, caller = redis.call('GET', lines.parkerKey), request.parker or ''
+if request.aloneMs == 0 and parker == caller then redis.call('DEL', lines.parkerKey) end
 if not hasKeyRules(rule) then
   local answers = {}
   for at in ipairs(request.messages) do answers[at] = {verdict = 'NoRule'} end
   return cjson.encode({answers = answers[1] and answers, listens = true})
 end
-if (request.aloneMs or 0) > 0 then redis.pcall('SET', lines.parkerKey, '', 'PX', request.aloneMs) end
+local isAlone = not parker or (request.aloneMs or request.parker) and (parker == caller or caller == '') or false
+if isAlone and (request.aloneMs or 0) > 0 then redis.pcall('SET', lines.parkerKey, caller, 'PX', request.aloneMs) end
+redis.pcall('ZADD', prefix .. 'PARKED_QUEUES_KEY', serverTime()[1], queue)
 
 local function endingOf(rank) return rank > 0 and '\6\22' .. math.min(rank, 9) or '' end
 local endings = {}
 for rank = 0, 9 do endings[rank + 1] = endingOf(rank) end
 lines.tend(endings)
-if request.aloneMs and request.maxPriority then lines.state.maxPriority = request.maxPriority + 1 end
-local maxPriority = lines.state.maxPriority > 0 and lines.state.maxPriority - 1 or request.maxPriority or 0
+if request.maxPriority and not isFull then lines.state.maxPriority = request.maxPriority end
+local wish = cjson.decode(redis.call('HGET', prefix .. 'WISHES_KEY', queue) or '{}')
+local maxPriority = wish.maxPriority or tonumber((wish.arguments or {})['x-max-priority']) or lines.state.maxPriority
 
 -- A sender that repeats a message marks it, and may do so long after the first one was acknowledged.
 local function isInLine(message, text)
@@ -99,6 +104,6 @@ for at, message in ipairs(request.messages) do
 end
 if hasParked then ring(prefix .. 'BELL_KEY' .. queue) end
 local room = (isFull or lines.hasWorkLeft) and 0 or lines.room()
-local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and lines.needsParker()}
+local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and isAlone}
 lines.close()
 return cjson.encode(reading)

@@ -9,6 +9,8 @@ export interface Taken extends TaggedMessage {
   /** Absent if the message was returned earlier, so that only Redis had it. */
   readonly delivery?: AmqpDelivery;
   readonly atMs: number;
+  /** It comes from the lines of its queue, whether or not it may be a copy. */
+  readonly isParked?: boolean;
 }
 
 export interface TakenMessagesOptions extends MessageBooksOptions {
@@ -48,7 +50,8 @@ export class TakenMessages {
       this.byTag.delete(tag);
       if (over?.has(each) !== true) return { tag, call, overSeconds: overSeconds.notOver };
       this.#recent.add(each);
-      return { tag, call, overSeconds: this.isAtRabbit(each) ? overSeconds.usual : overSeconds.unheard };
+      const hasNoCopy = each.isLined === true || this.isAtRabbit(each);
+      return { tag, call, overSeconds: hasNoCopy ? overSeconds.usual : overSeconds.unheard };
     });
     this.answer(done, 'Done');
     // If this fails, the call still has no holder, since its tag is gone.

@@ -21,6 +21,8 @@ export interface RedisClaimsOptions {
   readonly podUid: string;
   /** `<podUID>.<n>`. */
   readonly incarnation: string;
+  /** RabbitMQ is the broker. */
+  readonly parks?: boolean;
 }
 
 /** One claim: the most messages, the number in the first tag, and the number of tasks that the worker runs. */
@@ -40,6 +42,13 @@ export interface Claimed {
   readonly left: ReadonlyMap<string, Left>;
   /** With a queue that has `perKey` or `unique`: when to claim again, even if no list gets a message. */
   readonly againMs?: number | undefined;
+  readonly parking?: readonly Parking[] | undefined;
+}
+
+/** A queue of RabbitMQ with `perKey` or `unique`, and whether the worker has to park its messages. */
+export interface Parking {
+  readonly queue: string;
+  readonly listens: boolean;
 }
 
 export const nothingClaimed: Claimed = { deliveries: [], leavesSome: false, makesRoom: false, left: new Map() };
@@ -60,6 +69,7 @@ interface Facts {
   readonly lined?: readonly number[];
   readonly keys?: readonly (string | false)[];
   readonly againMs?: number;
+  readonly parking?: readonly Parking[];
   readonly limited?: readonly (Left & { readonly queue: string })[];
   readonly weights?: readonly { readonly queue: string; readonly weight: number }[];
 }
@@ -89,6 +99,7 @@ export class RedisClaims {
       void: keys.void(incarnation),
       bells: keys.bell(''),
       wantsKeys: true,
+      ...(options.parks === true ? { parks: true } : {}),
     });
   }
 
@@ -145,6 +156,7 @@ function claimedOf(deliveries: Delivery[], facts: Facts): Claimed {
     leavesSome: facts.leavesSome === true,
     makesRoom: facts.makesRoom === true,
     againMs: facts.againMs,
+    parking: facts.parking,
     left: new Map(facts.limited?.map(({ queue, count, againMs }) => [queue, { count, againMs }])),
   };
 }

@@ -1,0 +1,84 @@
+import { processTimers } from '../../../process-timers.ts';
+import type { BrokerDepths, LinesDepth } from '../../broker-depths.ts';
+import { BrokerKeys } from '../../broker-keys.ts';
+import type { OperatorBroker } from '../../operator-broker.ts';
+import { answered } from '../../redis/answered.ts';
+import type { AmqpTransport } from '../amqp-transport.ts';
+import type { QueueCounts } from '../queue-counter.ts';
+import { QueueParker } from './queue-parker.ts';
+import { unparkSome, type UnparkPorts } from './unparked-messages.ts';
+
+/** A parker ends when its queue was not tended for so long: the term has ended, or no pool serves the queue. */
+const WANTED_MS = 10_000;
+
+export interface OperatorParkingOptions extends UnparkPorts {
+  readonly transport: Pick<AmqpTransport, 'tap' | 'compare' | 'waiting'>;
+  readonly books: Pick<OperatorBroker, 'tendLines'>;
+}
+
+/** What the operator does about queues with rules by key on RabbitMQ. Methods throw `BrokerUnavailable`. */
+export class OperatorParking {
+  readonly #options: OperatorParkingOptions;
+  readonly #parkers = new Map<string, { readonly parker: QueueParker; readonly wanted: { untilMs: number } }>();
+  #isClosed = false;
+
+  constructor(options: OperatorParkingOptions) {
+    this.#options = options;
+  }
+
+  /** See `OperatorBroker.tendLines`. */
+  async tend(queue: string): ReturnType<OperatorBroker['tendLines']> {
+    const reading = await this.#options.books.tendLines(queue);
+    const sent = await unparkSome(this.#options, queue);
+    if (sent !== 'Lined') return { hasWorkLeft: reading.hasWorkLeft || sent > 0 };
+    this.#keepParking(queue);
+    return reading;
+  }
+
+  /** The counts of RabbitMQ as they would be without the parker. */
+  countsOf(queue: string, { waiting, listeners }: QueueCounts): QueueCounts {
+    const { parker } = this.#parkers.get(queue) ?? {};
+    const own = parker?.isListening === true ? 1 : 0;
+    return { waiting: waiting + (parker?.waiting ?? 0), listeners: Math.max(0, listeners - own) };
+  }
+
+  /** Adds what RabbitMQ still has. */
+  linesOf({ lines = new Map() }: BrokerDepths, counts: ReadonlyMap<string, QueueCounts>): Map<string, LinesDepth> {
+    const withRabbit = ([queue, depth]: readonly [string, LinesDepth]): [string, LinesDepth] => {
+      const [waiting, parker] = [counts.get(queue)?.waiting ?? 0, this.#parkers.get(queue)?.parker];
+      const needsWorker = waiting > 0 && parker?.isFailing === true && !parker.hasEnded;
+      return [queue, { ...depth, unsorted: depth.unsorted + waiting, ...(needsWorker ? { needsWorker } : {}) }];
+    };
+    return new Map([...lines].map(withRabbit));
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all([...this.#parkers.values()].map(({ parker }) => parker.close()));
+  }
+
+  #keepParking(queue: string): void {
+    const wanted = { untilMs: processTimers.nowMs() + WANTED_MS };
+    const known = this.#parkers.get(queue);
+    if (known?.parker.hasEnded === false) known.wanted.untilMs = wanted.untilMs;
+    if (known?.parker.hasEnded === false || this.#isClosed) return;
+    let found: { readonly maxPriority: number | undefined } | undefined;
+    const parker = new QueueParker({
+      ...this.#options,
+      queue,
+      isWanted: () => processTimers.nowMs() < wanted.untilMs,
+      findMaxPriority: async () => (found ??= { maxPriority: await this.#findMaxPriority(queue) }).maxPriority,
+    });
+    this.#parkers.set(queue, { parker, wanted });
+    void parker.ended.then(() => this.#parkers.get(queue)?.parker === parker && this.#parkers.delete(queue));
+  }
+
+  /** An app may have made the queue with priorities of which its TaskQueue says nothing. RabbitMQ's objection tells. */
+  async #findMaxPriority(queue: string): Promise<number | undefined> {
+    const { client, prefix, transport } = this.#options;
+    const hasWish = (await answered(client.hexists(new BrokerKeys(prefix).wishes, queue))) === 1;
+    if (hasWish || !(await transport.waiting([queue])).has(queue)) return undefined;
+    const difference = await transport.compare({ queue });
+    return Number(/^x-max-priority .* and '(\d+)'/.exec(difference ?? '')?.[1] ?? 0) || undefined;
+  }
+}

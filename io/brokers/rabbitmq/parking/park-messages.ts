@@ -1,0 +1,161 @@
+import type { Redis } from 'ioredis';
+import { processTimers } from '../../../process-timers.ts';
+import { redisScript } from '../../../redis/redis-script.ts';
+import { parkFromRabbitLua } from '../../lua-scripts.ts';
+import { answered } from '../../redis/answered.ts';
+import type { AmqpDelivery } from '../amqp-transport.ts';
+import { callOf, type Call } from '../held-messages/call-of.ts';
+import { mayBeCopy, withHeaders, type Answer } from '../held-messages/message-books.ts';
+import { RecentEnds } from '../held-messages/recent-ends.ts';
+import type { QueueTap } from '../queue-tap.ts';
+
+const park = redisScript(parkFromRabbitLua);
+
+/** One call ends after about so many bytes. */
+const BYTES_A_CALL = 1024 * 1024;
+
+export interface ParkMessagesOptions {
+  readonly client: Redis;
+  readonly prefix: string;
+  readonly queue: string;
+  /** Tells the parker of a worker from the others. Absent for the operator, to which all workers give way. */
+  readonly parker?: string;
+}
+
+/** What a parker says of itself: see `park.lua`. */
+export interface Presence {
+  readonly aloneMs?: number | undefined;
+  readonly maxPriority?: number | undefined;
+}
+
+/** See `park.lua`. */
+export interface ParkingState {
+  readonly room?: number;
+  readonly listens: boolean;
+}
+
+interface InHand extends Call {
+  readonly delivery: AmqpDelivery;
+  readonly sinceMs: number;
+  text: string;
+  isAgain: boolean;
+  knownCopies?: number;
+  knowsLoss?: true;
+  /** Redis has it, or it is a copy. */
+  end?: 'Parked' | 'Dropped';
+}
+
+type ParkAnswer = Answer | { readonly verdict: 'Parked' | 'NoRule' };
+type Tap = Pick<QueueTap, 'stillHas' | 'release'>;
+
+/** The messages that a parker has got from RabbitMQ, until Redis has them. Methods throw `BrokerUnavailable`. */
+export class ParkMessages {
+  readonly #options: ParkMessagesOptions;
+  readonly #worker: string;
+  readonly #recent = new RecentEnds();
+  #inHand: InHand[] = [];
+  #acknowledged: string[] = [];
+  #doubted: string[] = [];
+
+  constructor(options: ParkMessagesOptions) {
+    this.#options = options;
+    this.#worker = JSON.stringify({ prefix: options.prefix, olderFormat: 'Attempts' });
+  }
+
+  /** How many are neither parked nor dropped. */
+  get waiting(): number {
+    return this.#inHand.filter(({ end }) => end === undefined).length;
+  }
+
+  get oldestSinceMs(): number {
+    return this.#inHand[0]?.sinceMs ?? Infinity;
+  }
+
+  add(deliveries: readonly AmqpDelivery[]): void {
+    const sinceMs = processTimers.nowMs();
+    for (const delivery of deliveries) {
+      const { text } = delivery;
+      this.#inHand.push({ ...callOf(text, '?'), delivery, text, isAgain: mayBeCopy(delivery), sinceMs });
+    }
+  }
+
+  /** Asks only about the queue. */
+  look(presence: Presence): Promise<ParkingState> {
+    return this.#ask([], presence);
+  }
+
+  /** Parks what is in hand, in its order. Call `acknowledge` afterwards, also after an error. */
+  async parkAll(tap: Tap, presence: Presence): Promise<ParkingState> {
+    let state: ParkingState | undefined;
+    for (const part of partsOf(this.#inHand)) state = await this.#park(tap, part, presence);
+    return state ?? this.look(presence);
+  }
+
+  acknowledge(tap: Tap): void {
+    for (const { delivery, call, end } of this.#inHand) {
+      if (end === undefined) continue;
+      tap.release(delivery, 'Done');
+      this.#recent.add({ tag: '', call });
+      if (end === 'Parked') this.#acknowledged.push(call);
+    }
+    this.#inHand = this.#inHand.filter(({ end }) => end === undefined);
+  }
+
+  /** RabbitMQ has taken back what was in hand. If the channel broke, it may not have heard the acknowledgements. */
+  noteClosed(isBroken: boolean): void {
+    const recent = this.#recent.takeAll();
+    if (isBroken) [this.#acknowledged, this.#doubted] = [[], [...this.#doubted, ...recent.map(({ call }) => call)]];
+    this.#inHand = [];
+  }
+
+  async #park(tap: Tap, part: readonly InHand[], presence: Presence): Promise<ParkingState> {
+    const { answers = [], ...state } = await this.#ask(part, presence).catch((error: unknown) => {
+      // Perhaps only the answer was lost.
+      for (const each of part) each.isAgain = true;
+      throw error;
+    });
+    const again: InHand[] = [];
+    for (const [at, each] of part.entries()) {
+      const answer = answers[at] ?? { verdict: 'Shut' };
+      const isOvertaken = answer.verdict === 'Unsure' && !(await tap.stillHas(each.delivery));
+      if (follow(each, isOvertaken ? { verdict: 'Ended' } : answer)) again.push(each);
+    }
+    return again.length === 0 ? state : this.#park(tap, again, presence);
+  }
+
+  async #ask(part: readonly InHand[], presence: Presence): Promise<ParkingState & { answers?: readonly ParkAnswer[] }> {
+    const { client, queue, parker } = this.#options;
+    const messages = part.map(({ call, id, sending, delivery, isAgain, knownCopies, knowsLoss }) => {
+      return { call, id, sending, priority: delivery.priority, isAgain, knownCopies, knowsLoss };
+    });
+    const notes = { acknowledged: this.#acknowledged, doubted: this.#doubted };
+    // The prefetch keeps the bound. To give a message back would cost it its place, and quorum queues count that.
+    const request = JSON.stringify({ queue, parker, ...presence, ...notes, exceeds: true, messages });
+    const answer = await answered(park.run(client, [], [this.#worker, request, ...part.map(({ text }) => text)]));
+    [this.#acknowledged, this.#doubted] = [[], []];
+    return JSON.parse(String(answer)) as ParkingState;
+  }
+}
+
+/** Returns whether to ask about the message again at once. */
+function follow(message: InHand, answer: ParkAnswer): boolean {
+  if (answer.verdict === 'Parked') message.end = 'Parked';
+  if (answer.verdict === 'Copy' || answer.verdict === 'Ended') message.end = 'Dropped';
+  if (answer.verdict === 'Unsure') message.knownCopies = answer.copies;
+  if (answer.verdict === 'Lost') [message.text, message.knowsLoss] = [withHeaders(message.text, answer.headers), true];
+  return answer.verdict === 'Unsure' || answer.verdict === 'Lost';
+}
+
+function partsOf(messages: readonly InHand[]): readonly (readonly InHand[])[] {
+  const parts: InHand[][] = [];
+  let bytes = Infinity;
+  for (const each of messages) {
+    if (bytes >= BYTES_A_CALL) {
+      parts.push([]);
+      bytes = 0;
+    }
+    parts.at(-1)?.push(each);
+    bytes += each.text.length;
+  }
+  return parts;
+}

@@ -1,0 +1,173 @@
+import { processTimers, rest } from '../../../process-timers.ts';
+import { isForbidden } from '../amqp-failure.ts';
+import type { AmqpDelivery, AmqpTransport } from '../amqp-transport.ts';
+import type { QueueTap } from '../queue-tap.ts';
+import { ParkMessages, type ParkingState, type ParkMessagesOptions, type Presence } from './park-messages.ts';
+
+/** Others leave the queue to a parker for so long after it was last heard of. */
+const ALONE_MS = 5_000;
+/** How often a parker without new messages asks Redis: when all is well, and when it waits for room or a verdict. */
+const [IDLE_MS, WAITING_MS] = [1_000, 250];
+const [FAILED_MS, FORBIDDEN_MS] = [1_000, 30_000];
+/** RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes. */
+const HOLD_MS = 15 * 60_000;
+/** The consumer gets so many messages ahead, or fewer if they are long or there is little room. */
+const [MOST_AHEAD, BYTES_AHEAD] = [128, 4 * 1024 * 1024];
+
+export interface QueueParkerOptions extends ParkMessagesOptions {
+  readonly transport: Pick<AmqpTransport, 'tap'>;
+  /** Asked now and then. The parker ends when it says no. */
+  readonly isWanted: () => boolean;
+  /** See `maxPriority` in `park.lua`. */
+  readonly findMaxPriority?: () => Promise<number | undefined>;
+}
+
+/**
+ * Moves the messages of a queue from RabbitMQ into its lines, with one consumer, so that their order stays. It ends when
+ * the queue has no rules by key. That of a worker also ends when there is no room, or when another one parks.
+ */
+export class QueueParker {
+  /** Never rejects. */
+  readonly ended: Promise<void>;
+  hasEnded = false;
+  /** Whether the latest attempt has failed, for example because the account may not read the queue. */
+  isFailing = false;
+  readonly #options: QueueParkerOptions;
+  readonly #messages: ParkMessages;
+  readonly #end = new AbortController();
+  #presence: Presence = {};
+  #consumer: { readonly prefetch: number; readonly end: AbortController } | undefined;
+  #longest = 1;
+  #wake: () => void = () => undefined;
+
+  constructor(options: QueueParkerOptions) {
+    this.#options = options;
+    this.#messages = new ParkMessages(options);
+    this.ended = this.#run();
+  }
+
+  get isListening(): boolean {
+    return this.#consumer !== undefined;
+  }
+
+  /** The messages that it has and cannot park yet. */
+  get waiting(): number {
+    return this.#messages.waiting;
+  }
+
+  /** Resolves when all that it had is parked, or back in RabbitMQ. */
+  close(): Promise<void> {
+    this.#end.abort();
+    this.#wake();
+    return this.ended;
+  }
+
+  get #goesOn(): boolean {
+    return !this.#end.signal.aborted && this.#options.isWanted();
+  }
+
+  async #run(): Promise<void> {
+    while (this.#goesOn) {
+      let restMs = FAILED_MS;
+      await this.#useChannel().catch((error: unknown) => {
+        this.isFailing = true;
+        if (isForbidden(error)) restMs = FORBIDDEN_MS;
+      });
+      await this.#messages.look({ aloneMs: 0 }).catch(() => undefined);
+      await rest(processTimers, restMs, this.#end.signal).catch(() => undefined);
+    }
+    this.hasEnded = true;
+  }
+
+  async #useChannel(): Promise<void> {
+    const { transport, queue, findMaxPriority } = this.#options;
+    const channel = { isClosed: false };
+    const tap = transport.tap(queue, () => {
+      channel.isClosed = true;
+      this.#wake();
+    });
+    try {
+      // The operator sends workers away only when it knows that it can read the queue.
+      this.#presence = { maxPriority: await findMaxPriority?.() };
+      const isHoldingTooLong = (): boolean => processTimers.nowMs() - this.#messages.oldestSinceMs > HOLD_MS;
+      let state = await this.#messages.look(this.#presence);
+      while (this.#goesOn && !channel.isClosed && !isHoldingTooLong() && this.#heeds(state))
+        state = await this.#step(tap, state);
+      await this.#stopListening(tap);
+      if (tap.hasWoken) this.#add((await tap.take(Infinity)).deliveries);
+      if (!channel.isClosed) await this.#messages.parkAll(tap, {});
+    } finally {
+      await this.#stopListening(tap);
+      this.#messages.acknowledge(tap);
+      const isBroken = channel.isClosed;
+      await tap.close();
+      this.#messages.noteClosed(isBroken);
+    }
+  }
+
+  /** Ends the parker, and returns false, if Redis says that it has nothing to do any more. */
+  #heeds({ room, listens }: ParkingState): boolean {
+    const isNeeded = room !== undefined && (listens || this.#options.parker === undefined);
+    if (!isNeeded) this.#end.abort();
+    return isNeeded;
+  }
+
+  async #step(tap: QueueTap, before: ParkingState): Promise<ParkingState> {
+    const held = this.#messages.waiting;
+    await this.#receive(tap, before.room ?? 0);
+    // While Redis is away the messages stay in hand, and no more come.
+    const state = await this.#messages.parkAll(tap, this.#presence).catch(() => ({ room: 0, listens: true }));
+    // Each acknowledgement would bring another message. And those that stay in hand must not use up the prefetch.
+    if (this.#prefetchFor(state.room ?? 0) !== this.#consumer?.prefetch || this.#messages.waiting > held)
+      await this.#stopListening(tap);
+    this.#messages.acknowledge(tap);
+    return state;
+  }
+
+  /** Takes what has come, after a short wait if nothing has. */
+  async #receive(tap: QueueTap, room: number): Promise<void> {
+    if (room > 0 && this.#consumer === undefined && !tap.hasWoken) {
+      // Unlike a consumer, this says when it fails. It also tells how long the messages are.
+      const { deliveries } = await tap.take(1);
+      [this.isFailing, this.#presence] = [false, { ...this.#presence, aloneMs: ALONE_MS }];
+      this.#add(deliveries);
+      this.#listen(tap, room - (deliveries[0]?.text.length ?? 0));
+      return;
+    }
+    if (!tap.hasWoken) {
+      const { promise, resolve } = Promise.withResolvers<undefined>();
+      this.#wake = () => resolve(undefined);
+      const cancel = processTimers.after(room > 0 && this.waiting === 0 ? IDLE_MS : WAITING_MS, this.#wake);
+      await promise;
+      cancel();
+    }
+    if (tap.hasWoken) this.#add((await tap.take(Infinity)).deliveries);
+  }
+
+  #add(deliveries: readonly AmqpDelivery[]): void {
+    // One long message is forgotten after some hundred short ones.
+    for (const { text } of deliveries) this.#longest = Math.max(text.length, this.#longest * 0.99);
+    this.#messages.add(deliveries);
+  }
+
+  /** A power of two, so that it seldom changes. */
+  #prefetchFor(room: number): number {
+    const fitting = Math.min(room, BYTES_AHEAD) / this.#longest;
+    // Nothing is known about the length of messages until one has come.
+    const most = this.#longest > 1 ? MOST_AHEAD : 1;
+    return room <= 0 ? 0 : Math.min(most, 2 ** Math.floor(Math.log2(Math.max(1, fitting))));
+  }
+
+  #listen(tap: QueueTap, room: number): void {
+    const prefetch = this.#prefetchFor(room);
+    if (prefetch === 0) return;
+    this.#consumer = { prefetch, end: new AbortController() };
+    tap.listen(this.#consumer.end.signal, prefetch, () => this.#wake());
+  }
+
+  async #stopListening(tap: QueueTap): Promise<void> {
+    this.#consumer?.end.abort('stopped');
+    await tap.listened;
+    this.#consumer = undefined;
+  }
+}

@@ -1,0 +1,59 @@
+-- Hands out messages that have returned from the lines of a queue to its lists, so that the operator sends them to
+-- RabbitMQ. Until RabbitMQ has them they are in a list of their own, where no worker takes them.
+--
+-- ARGV: a JSON object.
+--   request.prefix
+--   request.endings  of the lists of a queue
+--   request.queue    optional: without it, the script returns the queues that have such messages
+--
+-- Returns one of these, and then the texts, the oldest first.
+--   Lined   the queue has rules by key, so there are none
+--   First   nobody has sent them yet. There are none while the lines still return messages, the oldest last
+--   Again   they were handed out before
+
+local MOST, MOST_BYTES = 500, 2 * 1024 * 1024
+-- A worker may return a message that it took from the lines long after they are gone.
+local WATCHED_SECONDS = 7 * 86400
+
+local request, call = cjson.decode(ARGV[1]), redis.call
+local prefix, queue = request.prefix, request.queue
+local function isLined(name) return string.byte(call('HGET', prefix .. 'RULES_KEY', name) or '', -1) == 125 end
+local function listsOf(name)
+  local lists = {}
+  for at, ending in ipairs(request.endings) do lists[at] = prefix .. name .. ending end
+  return lists
+end
+
+if not queue then
+  local watched, found = prefix .. 'PARKED_QUEUES_KEY', {}
+  local all = call('ZRANGE', watched, 0, -1, 'WITHSCORES')
+  for at = 1, #all, 2 do
+    local name = all[at]
+    if not isLined(name) and call('EXISTS', prefix .. 'UNPARKED_KEY' .. name, unpack(listsOf(name))) > 0 then
+      found[#found + 1] = name
+    elseif call('TIME')[1] - all[at + 1] > WATCHED_SECONDS then
+      redis.pcall('ZREM', watched, name)
+    end
+  end
+  return found
+end
+
+local sending = prefix .. 'UNPARKED_KEY' .. queue
+-- In both directions the removal comes first: a server that is full lets a script go on once it has written.
+if isLined(queue) then
+  for _ = 1, call('LLEN', sending) do call('RPUSH', prefix .. queue, call('RPOP', sending)) end
+  return {'Lined'}
+end
+if call('EXISTS', sending) == 1 then return {'Again', unpack(call('LRANGE', sending, 0, MOST - 1))} end
+local answer, bytes = {'First'}, 0
+if call('SISMEMBER', prefix .. 'LINED_QUEUES_KEY', queue) == 1 then return answer end
+for _, list in ipairs(listsOf(queue)) do
+  while #answer <= MOST and bytes < MOST_BYTES do
+    local text = redis.pcall('RPOP', list)
+    if type(text) ~= 'string' then break end
+    call('RPUSH', sending, text)
+    answer[#answer + 1], bytes = text, bytes + #text
+  end
+end
+if #answer > 1 then call('ZADD', prefix .. 'PARKED_QUEUES_KEY', call('TIME')[1], queue) end
+return answer

@@ -1,0 +1,64 @@
+import type { Redis } from 'ioredis';
+import { entries, objectOf } from '#core/base/json-span.ts';
+import { markedAsSentAnew } from '#core/celery/amqp-message.ts';
+import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { listEndings, prioritySeparator } from '#core/celery/queue-key.ts';
+import { redisScript } from '../../../redis/redis-script.ts';
+import { BrokerKeys } from '../../broker-keys.ts';
+import { unparkLua } from '../../lua-scripts.ts';
+import { messagePriority } from '../../message-text.ts';
+import { answered } from '../../redis/answered.ts';
+import { callOf } from '../held-messages/call-of.ts';
+import type { SenderPorts } from '../sure-sender.ts';
+
+const unpark = redisScript(unparkLua);
+const endings = listEndings([prioritySeparator]);
+
+export interface UnparkPorts {
+  readonly client: Redis;
+  readonly prefix: string;
+  readonly queues: SenderPorts;
+}
+
+/** The queues whose rules by key are gone, and of which Redis has messages that RabbitMQ should have. */
+export async function queuesToUnpark({ client, prefix }: UnparkPorts): Promise<readonly string[]> {
+  return (await answered(unpark.run(client, [], [JSON.stringify({ prefix, endings })]))) as readonly string[];
+}
+
+/**
+ * Sends some messages to RabbitMQ that have returned from the lines of a queue. Resolves to their number, or to `Lined`
+ * if the queue has rules by key. Those that RabbitMQ does not take stay for the next call. Throws `BrokerUnavailable`.
+ */
+export async function unparkSome({ client, prefix, queues }: UnparkPorts, queue: string): Promise<number | 'Lined'> {
+  const request = JSON.stringify({ prefix, endings, queue });
+  const [kind, ...texts] = (await answered(unpark.run(client, [], [request]))) as readonly string[];
+  if (kind === 'Lined') return kind;
+  if (texts.length === 0) return 0;
+  const keys = new BrokerKeys(prefix);
+  // If the rules come back, these are no copies of parked messages.
+  await answered(client.del(texts.map((text) => keys.parked(callOf(text, '?').call))));
+  const fates = await queues.publish(
+    texts.map(asBeforeParking).map((text) => {
+      return { queue, priority: messagePriority(text), text: kind === 'Again' ? markedAsSentAnew(text) : text };
+    }),
+  );
+  const sent = texts.filter((_text, at) => fates[at] === 'Taken');
+  await answered(Promise.all(sent.map((text) => client.lrem(keys.unparked(queue), 1, text))));
+  if (fates.includes('Refused')) queues.noteFull?.(queue);
+  if (fates.includes('Missing')) await queues.prepare({ queue });
+  return sent.length;
+}
+
+/**
+ * Without the headers of `unique`: an outcome may be too long for RabbitMQ, and the call now runs by itself. A message
+ * with `expires` loses its time to live, which would begin anew, and would end the task without a result.
+ */
+export function asBeforeParking(text: string): string {
+  if (![uniqueHeader, mergedHeader, '"expiration"'].some((name) => text.includes(name))) return text;
+  const message = entries(text);
+  const [headers, properties] = ['headers', 'properties'].map((name) => entries(message?.get(name) ?? ''));
+  if (message === undefined || headers === undefined || properties === undefined) return text;
+  if (headers.delete(mergedHeader) || headers.get('expires')?.startsWith('"') === true) properties.delete('expiration');
+  headers.delete(uniqueHeader);
+  return objectOf(new Map([...message, ['headers', objectOf(headers)], ['properties', objectOf(properties)]]));
+}

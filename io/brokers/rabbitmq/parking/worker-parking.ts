@@ -1,0 +1,48 @@
+import type { Parking } from '../../redis/held-messages/take-messages.ts';
+import type { AmqpFeed } from '../amqp-transport.ts';
+import { QueueParker, type QueueParkerOptions } from './queue-parker.ts';
+
+export interface WorkerParkingOptions extends Pick<QueueParkerOptions, 'transport' | 'client' | 'prefix'> {
+  readonly queues: readonly string[];
+  readonly feed: Pick<AmqpFeed, 'takeFrom'>;
+  /** The name of the worker process. */
+  readonly parker: string;
+}
+
+/** Keeps a worker's feed away from queues with rules by key, and parks their messages while nobody else does. */
+export class WorkerParking {
+  readonly #options: WorkerParkingOptions;
+  readonly #parkers = new Map<string, QueueParker>();
+  #queues: readonly string[];
+  #lined: readonly string[] = [];
+  #isClosed = false;
+
+  constructor(options: WorkerParkingOptions) {
+    this.#options = options;
+    this.#queues = options.queues;
+  }
+
+  takeFrom(queues: readonly string[]): void {
+    this.#queues = queues;
+    this.#options.feed.takeFrom(queues.filter((queue) => !this.#lined.includes(queue)));
+  }
+
+  /** Call it with what each claim says. */
+  follow(parking: readonly Parking[]): void {
+    if (this.#isClosed || parking.length + this.#lined.length === 0) return;
+    const lined = parking.map(({ queue }) => queue);
+    const isSame = lined.length === this.#lined.length && lined.every((queue) => this.#lined.includes(queue));
+    this.#lined = lined;
+    if (!isSame) this.takeFrom(this.#queues);
+    for (const { queue, listens } of parking) {
+      if (!listens || this.#parkers.get(queue)?.hasEnded === false) continue;
+      const isWanted = (): boolean => this.#queues.includes(queue);
+      this.#parkers.set(queue, new QueueParker({ ...this.#options, queue, isWanted }));
+    }
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.all([...this.#parkers.values()].map((each) => each.close()));
+  }
+}
