@@ -1,10 +1,10 @@
 import { failedReason } from '#core/execution/failed-letter.ts';
 import { processTimers } from '../../process-timers.ts';
-import type { Consumer, ControlAnswer, Delivery, Publication, Settlement } from '../broker.ts';
+import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { tagHead } from '../delivery-tag.ts';
 import type { SurvivorEnd } from '../key-lines/key-lines.ts';
-import { attemptKey, endsWithResult } from '../message-text.ts';
+import { endsWithResult } from '../message-text.ts';
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
@@ -127,7 +127,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   }
 
   async settle(batch: readonly Settlement[]): Promise<void> {
-    const putBack = batch.flatMap(({ tag, publications }) => this.#putBack(tag, publications));
+    const putBack = batch.flatMap(({ tag, publications }) => this.#taken.putBack(tag, publications));
     await this.#taken.note(putBack, overSeconds.notOver);
     // If nothing is left to do, the note comes first: a copy may be taken as soon as the message has no holder.
     await this.#noteOver(batch.filter(isOnlyRelease));
@@ -215,7 +215,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
    */
   async #noteOver(batch: readonly Settlement[]): Promise<void> {
     const over = batch.flatMap(({ isRetry = false, endsUnproven = false, tag, publications }) => {
-      if (!(isRetry || endsUnproven) || this.#putBack(tag, publications).length > 0) return [];
+      if (!(isRetry || endsUnproven) || this.#taken.putBack(tag, publications).length > 0) return [];
       return this.#taken.find(tag).filter(({ isAgain, text }) => isRetry || isAgain || !endsWithResult(text));
     });
     // A failure must not repeat the settlement, which would send its messages again.
@@ -279,14 +279,6 @@ class ConsumerOnRabbit implements RabbitConsumer {
     this.#number += 1;
     const isAgain = mayBeCopy(delivery);
     return this.#taken.add({ tag, queue, text, isAgain, delivery, isStillOurs: () => this.#feed.stillHas(delivery) });
-  }
-
-  /** The message with this tag, if its task sends it again. The next worker must not take that for a copy. */
-  #putBack(tag: string | undefined, publications: readonly Publication[]): readonly Taken[] {
-    return this.#taken.find(tag).filter((own) => {
-      const attempt = attemptKey(own.text);
-      return publications.some(({ text }) => attemptKey(text) === attempt);
-    });
   }
 
   /** Returns messages to RabbitMQ that nobody may run now. */

@@ -129,9 +129,9 @@ class ConsumerOnRedis implements RedisConsumer {
     const claimed = await this.#claims.claimMessages({ most, first, atWork });
     this.#isUnanswered = false;
     this.isResting = claimed === undefined;
-    const { deliveries, leavesSome, makesRoom, left, againMs } = claimed ?? nothingClaimed;
+    const { deliveries, leavesSome, makesRoom, left, againMs, parking } = claimed ?? nothingClaimed;
     this.left = left;
-    this.parking = claimed?.parking ?? [];
+    this.parking = parking;
     this.againMs = againMs;
     this.isMakingRoom = makesRoom;
     this.#isPassedOver = leavesSome && deliveries.length === 0;

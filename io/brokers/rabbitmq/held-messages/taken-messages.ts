@@ -1,5 +1,7 @@
 import { ChurnMap } from '#core/base/churn-map.ts';
 import { processTimers } from '../../../process-timers.ts';
+import type { Publication } from '../../broker.ts';
+import { attemptKey } from '../../message-text.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from '../amqp-transport.ts';
 import { callOf, type Call } from './call-of.ts';
 import { MessageBooks, overSeconds, type MessageBooksOptions, type TaggedMessage } from './message-books.ts';
@@ -23,6 +25,8 @@ export class TakenMessages {
   readonly books: MessageBooks;
   readonly feed: AmqpFeed;
   readonly byTag: ChurnMap<string, Taken> = new ChurnMap();
+  /** Parked messages that their tasks put back. In Redis they keep their place, and no parker takes them for copies. */
+  readonly staying: WeakSet<Publication> = new WeakSet();
   readonly #recent = new RecentEnds();
 
   constructor(options: TakenMessagesOptions) {
@@ -41,6 +45,16 @@ export class TakenMessages {
   find(tag: string | undefined): readonly Taken[] {
     const taken = this.byTag.get(tag ?? '');
     return taken === undefined ? [] : [taken];
+  }
+
+  /** The message with this tag, if its task sends it again. The next worker must not take that for a copy. */
+  putBack(tag: string | undefined, publications: readonly Publication[]): readonly Taken[] {
+    return this.find(tag).filter((own) => {
+      const attempt = attemptKey(own.text);
+      const same = publications.filter(({ text }) => attemptKey(text) === attempt);
+      for (const each of same) if (own.isParked === true && each.queue === own.queue) this.staying.add(each);
+      return same.length > 0;
+    });
   }
 
   /** For messages that have left the book. `over`: those whose tasks are over. The others have gone elsewhere. */

@@ -12,7 +12,7 @@ import { unparkSome, type UnparkPorts } from './unparked-messages.ts';
 const WANTED_MS = 10_000;
 
 export interface OperatorParkingOptions extends UnparkPorts {
-  readonly transport: Pick<AmqpTransport, 'tap' | 'compare' | 'waiting'>;
+  readonly transport: Pick<AmqpTransport, 'tap' | 'count' | 'compare' | 'waiting'>;
   readonly books: Pick<OperatorBroker, 'tendLines'>;
 }
 

@@ -6,6 +6,8 @@ import { ParkMessages, type ParkingState, type ParkMessagesOptions, type Presenc
 
 /** Others leave the queue to a parker for so long after it was last heard of. */
 const ALONE_MS = 5_000;
+/** Workers of pools stop listening within this time. Other consumers never do. */
+const OTHERS_MS = 3_000;
 /** How often a parker without new messages asks Redis: when all is well, and when it waits for room or a verdict. */
 const [IDLE_MS, WAITING_MS] = [1_000, 250];
 const [FAILED_MS, FORBIDDEN_MS] = [1_000, 30_000];
@@ -15,7 +17,7 @@ const HOLD_MS = 15 * 60_000;
 const [MOST_AHEAD, BYTES_AHEAD] = [128, 4 * 1024 * 1024];
 
 export interface QueueParkerOptions extends ParkMessagesOptions {
-  readonly transport: Pick<AmqpTransport, 'tap'>;
+  readonly transport: Pick<AmqpTransport, 'tap' | 'count'>;
   /** Asked now and then. The parker ends when it says no. */
   readonly isWanted: () => boolean;
   /** See `maxPriority` in `park.lua`. */
@@ -87,12 +89,9 @@ export class QueueParker {
       this.#wake();
     });
     try {
-      // The operator sends workers away only when it knows that it can read the queue.
-      this.#presence = { maxPriority: await findMaxPriority?.() };
-      const isHoldingTooLong = (): boolean => processTimers.nowMs() - this.#messages.oldestSinceMs > HOLD_MS;
-      let state = await this.#messages.look(this.#presence);
-      while (this.#goesOn && !channel.isClosed && !isHoldingTooLong() && this.#heeds(state))
-        state = await this.#step(tap, state);
+      // One that has failed sends the others away only when it knows that it can read the queue.
+      this.#presence = { maxPriority: await findMaxPriority?.(), aloneMs: this.isFailing ? undefined : ALONE_MS };
+      await this.#parkWhile(tap, () => !channel.isClosed);
       await this.#stopListening(tap);
       if (tap.hasWoken) this.#add((await tap.take(Infinity)).deliveries);
       if (!channel.isClosed) await this.#messages.parkAll(tap, {});
@@ -102,6 +101,23 @@ export class QueueParker {
       const isBroken = channel.isClosed;
       await tap.close();
       this.#messages.noteClosed(isBroken);
+    }
+  }
+
+  async #parkWhile(tap: QueueTap, isOpen: () => boolean): Promise<void> {
+    const isHoldingTooLong = (): boolean => processTimers.nowMs() - this.#messages.oldestSinceMs > HOLD_MS;
+    let state = await this.#messages.look(this.#presence);
+    if (this.#heeds(state) && !this.isFailing) await this.#awaitOthers();
+    while (this.#goesOn && isOpen() && !isHoldingTooLong() && this.#heeds(state)) state = await this.#step(tap, state);
+  }
+
+  /** Workers may still have older messages, which they park or give back when they learn of the operator. */
+  async #awaitOthers(): Promise<void> {
+    const { transport, queue, parker } = this.#options;
+    const untilMs = processTimers.nowMs() + OTHERS_MS;
+    while (parker === undefined && this.#goesOn && processTimers.nowMs() < untilMs) {
+      if (((await transport.count([queue])).get(queue)?.listeners ?? 0) === 0) return;
+      await rest(processTimers, WAITING_MS, this.#end.signal).catch(() => undefined);
     }
   }
 

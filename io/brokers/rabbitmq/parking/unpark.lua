@@ -55,5 +55,5 @@ for _, list in ipairs(listsOf(queue)) do
     answer[#answer + 1], bytes = text, bytes + #text
   end
 end
-if #answer > 1 then call('ZADD', prefix .. 'PARKED_QUEUES_KEY', call('TIME')[1], queue) end
+if #answer > 1 then call('ZADD', prefix .. 'PARKED_QUEUES_KEY', 'NX', call('TIME')[1], queue) end
 return answer

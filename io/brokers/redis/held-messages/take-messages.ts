@@ -42,7 +42,7 @@ export interface Claimed {
   readonly left: ReadonlyMap<string, Left>;
   /** With a queue that has `perKey` or `unique`: when to claim again, even if no list gets a message. */
   readonly againMs?: number | undefined;
-  readonly parking?: readonly Parking[] | undefined;
+  readonly parking: readonly Parking[];
 }
 
 /** A queue of RabbitMQ with `perKey` or `unique`, and whether the worker has to park its messages. */
@@ -51,7 +51,13 @@ export interface Parking {
   readonly listens: boolean;
 }
 
-export const nothingClaimed: Claimed = { deliveries: [], leavesSome: false, makesRoom: false, left: new Map() };
+export const nothingClaimed: Claimed = {
+  deliveries: [],
+  leavesSome: false,
+  makesRoom: false,
+  left: new Map(),
+  parking: [],
+};
 
 /** How many tasks may still be taken from a queue. If none, `againMs` says when to look again. */
 export interface Left {
@@ -156,7 +162,7 @@ function claimedOf(deliveries: Delivery[], facts: Facts): Claimed {
     leavesSome: facts.leavesSome === true,
     makesRoom: facts.makesRoom === true,
     againMs: facts.againMs,
-    parking: facts.parking,
+    parking: facts.parking ?? [],
     left: new Map(facts.limited?.map(({ queue, count, againMs }) => [queue, { count, againMs }])),
   };
 }

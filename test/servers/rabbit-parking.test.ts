@@ -1,0 +1,266 @@
+import { afterAll, describe, expect, test, vi } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { markRequeued } from '#core/celery/redelivery.ts';
+import { beatSendingHeader, deathsHeader } from '#core/celery/task-message.ts';
+import type { KeyRules } from '#core/traffic/key-rules.ts';
+import type { Delivery } from '#io/brokers/broker.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { messageId } from '#io/brokers/message-text.ts';
+import type { QueueWish } from '#io/brokers/operator-broker.ts';
+import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { ParkMessages } from '#io/brokers/rabbitmq/parking/park-messages.ts';
+import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
+import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
+import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
+import { rabbitOfFile } from '../support/rabbitmq.ts';
+import { redisOfFile } from '../support/redis-of-file.ts';
+
+const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
+const ends: (() => Promise<unknown>)[] = [];
+const nothing = { publications: [], results: [], deadLetters: [] };
+let labs = 0;
+
+afterAll(async () => {
+  for (const end of ends.reverse()) await end();
+});
+
+const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 30 });
+const idsOf = (all: readonly { readonly text: string }[]): string => all.map(({ text }) => messageId(text)).join(' ');
+const numbered = (count: number): string => Array.from({ length: count }, (_each, at) => `a${at}`).join(' ');
+const withHeader = (text: string, header: string): string => text.replace(/"headers":\s*\{/, `$&${header},`);
+
+function connect(address = rabbit.address): AmqpTransport {
+  const transport = openAmqp({ address, name: 'test' });
+  ends.push(() => transport.close());
+  return transport;
+}
+
+/** A queue with rules by key. The first letter of an id is the key of its message. */
+async function lab(rules: Partial<KeyRules> = {}, wish: Omit<QueueWish, 'queue'> = {}, address = rabbit.address) {
+  labs += 1;
+  const [queue, prefix, client, transport] = [`q${labs}`, `lab${labs}:`, redis.client(), connect()];
+  const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
+  const broker = operatorBrokerOnRabbit({ transport: connect(address), books, client, prefix, settleMs: 0 });
+  ends.push(() => broker.close());
+  const byKey = { key: ['kwargs', 'tenant'], unique: {}, parkedBytes: 1e9, ...rules };
+  const setRule = (isSet: boolean) => broker.setRules(new Map([[queue, isSet ? { byKey } : undefined]]));
+  await transport.prepare({ queue, ...wish });
+  await setRule(true);
+  const textOf = (id: string, more: object = {}): string => {
+    const [argsText, kwargsText] = ['[]' as JsonText, `{"tenant":"${id[0]}"}` as JsonText];
+    return encodeTaskMessage({ id, task: 'demo', argsText, kwargsText, queue, deliveryTag: id, ...more });
+  };
+  const publish = (texts: readonly string[], priority = 0) =>
+    transport.publish(texts.map((text) => ({ queue, priority, text })));
+  const send = (ids: string, priority = 0) =>
+    publish(
+      ids.split(' ').map((id) => textOf(id)),
+      priority,
+    );
+  const read = () => broker.readDepths({ queues: [queue], podUids: [] });
+  const tendUntil = (lines: object) =>
+    until(async () => {
+      await broker.tendLines(queue);
+      expect((await read()).lines?.get(queue)).toMatchObject(lines);
+    });
+  const worker = async (podUid = 'pod'): Promise<RabbitConsumer> => {
+    const results = { db: 0, prefix, expiresSeconds: 60 };
+    const about = { client, openBlocking: () => redis.client(), db: 0, prefix, resultPrefix: prefix, results };
+    const consumer = await openRabbitConsumer({ ...about, queues: [queue], podUid, transport: connect() });
+    ends.push(() => consumer.end());
+    return consumer;
+  };
+  /** Takes from RabbitMQ and parks, and the connection breaks before the acknowledgement. */
+  const parkUnacknowledged = async (count: number): Promise<void> => {
+    const [tap, messages] = [transport.tap(queue), new ParkMessages({ client, prefix, queue })];
+    while (messages.waiting < count) messages.add((await tap.take(1)).deliveries);
+    await messages.parkAll(tap, {});
+    await tap.close();
+  };
+  const [keys, operator] = [new BrokerKeys(prefix), { broker, read, tendUntil, setRule, parkUnacknowledged }];
+  return { ...operator, queue, client, keys, transport, textOf, publish, send, worker };
+}
+
+async function claimAll(worker: RabbitConsumer, count: number): Promise<readonly Delivery[]> {
+  const taken: Delivery[] = [];
+  await until(async () => {
+    taken.push(...(await worker.claim(count - taken.length)));
+    expect(taken).toHaveLength(count);
+  });
+  return taken;
+}
+
+const finish = (worker: RabbitConsumer, taken: readonly Delivery[]): Promise<void> =>
+  worker.settle(taken.map(({ tag }) => ({ ...nothing, tag })));
+
+describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules by key', (type) => {
+  test('is parked by the operator in its order, and a quiet key need not wait', async () => {
+    const { queue, send, tendUntil, read, worker } = await lab({}, { type });
+    await send(`${numbered(400)} b1`);
+    await tendUntil({ parked: 401, unsorted: 0 });
+    expect((await read()).waiting.get(queue)).toBe(401);
+    await until(async () => expect((await read()).listeners?.get(queue)).toBe(0));
+    expect(idsOf(await claimAll(await worker(), 401))).toBe(numbered(400).replace('a0', 'a0 b1'));
+  });
+
+  test('is parked by one of its workers while the operator is away', async () => {
+    const { send, worker } = await lab({}, { type });
+    const [one, other] = [await worker('one'), await worker('other')];
+    await Promise.all([one.claim(1), other.claim(1)]);
+    await send(numbered(200));
+    expect(idsOf(await claimAll(one, 200))).toBe(numbered(200));
+  });
+
+  test('drops the copies of messages that are parked, running or over, but no new call with an old id', async () => {
+    const { send, tendUntil, parkUnacknowledged, worker, client, keys, queue } = await lab({}, { type });
+    await send('a1 a2 a3');
+    // The worker must not get the copies before it has taken the messages.
+    await client.set(`${keys.lines(queue)}parker`, '');
+    await parkUnacknowledged(3);
+    const one = await worker();
+    await finish(one, await claimAll(one, 1));
+    await claimAll(one, 1);
+    await send('a1 z1');
+    await tendUntil({ parked: 3, unsorted: 0 });
+    await until(async () => expect(await client.hexists(`${keys.lines(queue)}texts`, 'z1')).toBe(1));
+    expect(
+      idsOf(await one.claim(9))
+        .split(' ')
+        .sort(),
+    ).toEqual(['a1', 'a3', 'z1']);
+  });
+
+  test('leaves what exceeds the bound in RabbitMQ, where it keeps its order', async () => {
+    const { queue, broker, client, keys, send, read, worker, textOf } = await lab({ parkedBytes: 5_000 }, { type });
+    await send(numbered(40));
+    await until(async () => {
+      await broker.tendLines(queue);
+      expect(Number(await client.hget(`${keys.lines(queue)}state`, 'bytes'))).toBeGreaterThanOrEqual(5_000);
+    });
+    expect((await read()).lines?.get(queue)?.parked).toBeLessThan(5_000 / textOf('a0').length + 3);
+    const [one, taken] = [await worker(), [] as Delivery[]];
+    await until(async () => {
+      await broker.tendLines(queue);
+      taken.push(...(await one.claim(40)));
+      expect(taken).toHaveLength(40);
+    });
+    expect(idsOf(taken)).toBe(numbered(40));
+  });
+
+  test('gets its messages back in their order when the rules go, and later those that a worker returns', async () => {
+    const { queue, broker, transport, send, tendUntil, setRule, read, worker } = await lab({}, { type });
+    await send(`b1 ${numbered(600)}`);
+    await tendUntil({ parked: 601 });
+    const one = await worker();
+    const held = await claimAll(one, 1);
+    await setRule(false);
+    const returnAll = () =>
+      until(async () => {
+        await broker.tendLines(queue);
+        expect((await read()).linedQueues).toEqual(new Set());
+      });
+    // A parker that has not heard of it yet would give some back.
+    await until(async () => expect((await transport.count([queue])).get(queue)?.listeners).toBe(0));
+    await returnAll();
+    await one.handBack(held);
+    expect((await read()).linedQueues).toEqual(new Set([queue]));
+    await returnAll();
+    const [feed, got] = [transport.feed([queue]), [] as { text: string }[]];
+    await until(async () => expect(got.push(...(await feed.take(601)))).toBe(601));
+    expect(idsOf(got)).toBe(`${numbered(600)} b1`);
+  });
+});
+
+describe.concurrent('parking', () => {
+  test.each([
+    ['count if the queue has them', { maxPriority: 5 }, 'a3 a4 a2 a1'],
+    ['do not count otherwise', {}, 'a1 a2 a3 a4'],
+  ])('priorities %s', async (_name, wish, order) => {
+    const { send, tendUntil, worker } = await lab({}, wish);
+    for (const [at, priority] of [0, 2, 5, 9].entries()) {
+      await send(`a${at + 1}`, priority);
+      await tendUntil({ parked: at + 1 });
+    }
+    expect(idsOf(await claimAll(await worker(), 4))).toBe(order);
+  });
+
+  test('keeps one of the sendings of a beat, and one of the copies of an early message', async () => {
+    const { queue, broker, publish, textOf, tendUntil, parkUnacknowledged } = await lab();
+    await publish([textOf('a1', { eta: '2100-01-01T00:00:00+00:00' })]);
+    await parkUnacknowledged(1);
+    await publish(['one', 'two'].map((each) => withHeader(textOf('b1'), `"${beatSendingHeader}":"${each}"`)));
+    await publish([textOf('z1')]);
+    await tendUntil({ parked: 2, unsorted: 0 });
+    await until(async () => expect(await broker.withdraw(queue, new Set(['z1']))).toEqual(new Set(['z1'])));
+    await tendUntil({ parked: 1 });
+    expect(await broker.contentsOf(queue).waiting.countScheduled()).toBe(1);
+  });
+
+  test('keeps the death that a message of RabbitMQ cannot tell', async () => {
+    const { client, keys, publish, textOf, tendUntil, worker } = await lab();
+    await client.rpush(keys.lost('a1.0'), `{"${deathsHeader}":[0,2]}`);
+    await publish([markRequeued(textOf('a1')) ?? '']);
+    await tendUntil({ parked: 1 });
+    expect((await claimAll(await worker(), 1))[0]?.text).toContain(`"${deathsHeader}":[0,2]`);
+  });
+
+  test('a message that its task puts back, or that a dead Celery worker had, stays first of its key', async () => {
+    const { queue, broker, client, keys, send, tendUntil, worker } = await lab({ maxInFlight: 1 });
+    await send('a1 a2');
+    await tendUntil({ parked: 2 });
+    const one = await worker();
+    const { tag, text } = (await claimAll(one, 1))[0] ?? { tag: '', text: '' };
+    await one.settle([{ ...nothing, tag, publications: [{ queue, priority: 0, text: markRequeued(text) ?? '' }] }]);
+    expect(idsOf(await claimAll(one, 1))).toBe('a1');
+
+    const [name, itsTag] = ['here:gone.1', `arp:gone.1:${queue}:0`];
+    await client.hset(keys.books, name, '{"broker": "RabbitMQ"}');
+    await client.hset(keys.book(name).unacked, itsTag, `[${text}, "", "${queue}"]`);
+    await client.zadd(keys.book(name).unackedIndex, 1, itsTag);
+    expect(await broker.retire('gone', 'Stopped')).toBe(1);
+    expect(idsOf((await client.lrange(keys.list(queue), 0, -1)).map((each) => ({ text: each })))).toBe('a1');
+  });
+
+  test('a running task goes on when Redis has lost its record, but not when it was returned', async () => {
+    const { broker, client, keys, send, tendUntil, worker } = await lab();
+    await send('a1');
+    await tendUntil({ parked: 1 });
+    const one = await worker();
+    const tags = (await claimAll(one, 1)).map(({ tag }) => tag);
+    await client.del(keys.unacked, keys.unackedIndex, ...(await client.keys(keys.call('*'))));
+    expect(await one.findLost(tags)).toEqual([]);
+    await broker.takeBack('pod');
+    expect(await one.findLost(tags)).toEqual(tags);
+  });
+
+  test('merged messages return to RabbitMQ as they were sent, however long their outcome', async () => {
+    const { queue, broker, transport, send, tendUntil, setRule, worker } = await lab({ unique: { demo: {} } });
+    await send('a1 a2');
+    await tendUntil({ parked: 2, merged: 1 });
+    const one = await worker();
+    const taken = await claimAll(one, 1);
+    const header = new RegExp(`"${uniqueHeader}":"([^"]*)"`).exec(taken[0]?.text ?? '')?.[1] ?? '';
+    await one.endSurvivor({ header, id: 'a1', outcome: () => 'x'.repeat(200_000) });
+    await finish(one, taken);
+    await setRule(false);
+    const [feed, got] = [transport.feed([queue]), [] as { text: string }[]];
+    await until(async () => {
+      await broker.tendLines(queue);
+      expect(got.push(...(await feed.take(1)))).toBe(1);
+    });
+    expect([idsOf(got), got[0]?.text.includes(mergedHeader)]).toEqual(['a2', false]);
+  });
+
+  test('asks for a worker if the account of the operator may not read', async () => {
+    const user = `${rabbit.address.vhost}-blind`;
+    await rabbit.manage('PUT', `/users/${user}`, { password: user, tags: '' });
+    ends.push(() => rabbit.manage('DELETE', `/users/${user}`));
+    await rabbit.manage('PUT', `/permissions/VHOST/${user}`, { configure: '.*', write: '.*', read: '' });
+    const { send, tendUntil, worker } = await lab({}, {}, { ...rabbit.address, username: user, password: user });
+    await send('a1');
+    await tendUntil({ parked: 0, unsorted: 1, needsWorker: true });
+    expect(idsOf(await claimAll(await worker(), 1))).toBe('a1');
+  });
+});
