@@ -352,7 +352,7 @@ local function noteStarts(key, queue, time, book, tags)
     redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
-local book, index = KEYS[1], KEYS[2]
+local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -563,7 +563,7 @@ for queue, count in pairs(taken) do countTaken(rules, queue, count) end
 return cjson.encode(answers)
 """
 FINISH_ON_RABBIT_LUA = r"""
-local book, index = KEYS[1], KEYS[2]
+local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -753,7 +753,7 @@ local function noteStarts(key, queue, time, book, tags)
     redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
-local book, index = KEYS[1], KEYS[2]
+local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -1638,7 +1638,7 @@ end
   end
   return lines
 end
-local book, index = KEYS[1], KEYS[2]
+local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'

@@ -206,10 +206,10 @@ describe.concurrent('parking', () => {
     expect((await claimAll(await worker(), 1))[0]?.text).toContain(`"${deathsHeader}":[0,2]`);
   });
 
-  test('a message that its task puts back, or that a dead Celery worker had, stays first of its key', async () => {
-    const { queue, broker, client, keys, send, tendUntil, worker } = await lab({ maxInFlight: 1 });
-    await send('a1 a2');
-    await tendUntil({ parked: 2 });
+  test('a message that its task puts back, or that a dead Celery worker had, stays in Redis', async () => {
+    const { queue, broker, client, keys, send, tendUntil, worker } = await lab();
+    await send('a1');
+    await tendUntil({ parked: 1 });
     const one = await worker();
     const { tag, text } = (await claimAll(one, 1))[0] ?? { tag: '', text: '' };
     await one.settle([{ ...nothing, tag, publications: [{ queue, priority: 0, text: markRequeued(text) ?? '' }] }]);

@@ -21,7 +21,7 @@
 --   request.now            optional: the time in seconds, for a book that goes by its worker's clock
 --   request.messages       each with its `tag` and its `call`, and what the script names
 
-local book, index = KEYS[1], KEYS[2]
+local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 

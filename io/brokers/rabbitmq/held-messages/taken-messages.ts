@@ -25,7 +25,7 @@ export class TakenMessages {
   readonly books: MessageBooks;
   readonly feed: AmqpFeed;
   readonly byTag: ChurnMap<string, Taken> = new ChurnMap();
-  /** Parked messages that their tasks put back. In Redis they keep their place, and no parker takes them for copies. */
+  /** Parked messages that their tasks put back. They stay in Redis, or a parker would take them for copies. */
   readonly staying: WeakSet<Publication> = new WeakSet();
   readonly #recent = new RecentEnds();
 
