@@ -1832,7 +1832,7 @@ local function park(message, text)
 end
 local answers, hasParked = {}, false
 for at, message in ipairs(request.messages) do
-  message.tag = string.match(message.call, '^(.*)#')
+  message.tag, message.queue = string.match(message.call, '^(.*)#'), queue
   answers[at] = (isFull or not (request.exceeds or lines.hasRoom())) and SHUT or refusalOf(message, ARGV[at + 2])
   if not answers[at] then
     park(message, ARGV[at + 2])

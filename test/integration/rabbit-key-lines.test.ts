@@ -27,8 +27,8 @@ test('on RabbitMQ a mutex outlasts its worker, equal calls are merged, and a par
   const start = async (podUid: string) => {
     const worker = await startWorker({ url: rabbit.url, tasks, podUid, env: { ARPEGGIO_RESULTS_URL: redis.url() } });
     onTestFinished(async () => {
- await worker.stop('SIGKILL');
-});
+      await worker.stop('SIGKILL');
+    });
     return worker;
   };
   const send = (id: string, task: string, args: readonly unknown[], more: object = {}) => {

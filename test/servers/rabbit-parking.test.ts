@@ -1,4 +1,4 @@
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
@@ -175,10 +175,12 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
 
 describe.concurrent('parking', () => {
   test.each([
-    ['count if the queue has them', { maxPriority: 5 }, 'a3 a4 a2 a1'],
-    ['do not count otherwise', {}, 'a1 a2 a3 a4'],
-  ])('priorities %s', async (_name, wish, order) => {
-    const { send, tendUntil, worker } = await lab({}, wish);
+    ['count if the queue has them', { maxPriority: 5 }, 'a3 a4 a2 a1', false],
+    ['count if its TaskQueue has them too', { maxPriority: 5 }, 'a3 a4 a2 a1', true],
+    ['do not count otherwise', {}, 'a1 a2 a3 a4', true],
+  ])('priorities %s', async (_name, wish, order, isWished) => {
+    const { queue, broker, send, tendUntil, worker } = await lab({}, wish);
+    if (isWished) await broker.prepare({ queue, ...wish });
     for (const [at, priority] of [0, 2, 5, 9].entries()) {
       await send(`a${at + 1}`, priority);
       await tendUntil({ parked: at + 1 });
@@ -215,7 +217,7 @@ describe.concurrent('parking', () => {
     await one.settle([{ ...nothing, tag, publications: [{ queue, priority: 0, text: markRequeued(text) ?? '' }] }]);
     expect(idsOf(await claimAll(one, 1))).toBe('a1');
 
-    const [name, itsTag] = ['here:gone.1', `arp:gone.1:${queue}:0`];
+    const [name, itsTag] = ['here:space:pool:gone.1', `arp:gone.1:${queue}:0`];
     await client.hset(keys.books, name, '{"broker": "RabbitMQ"}');
     await client.hset(keys.book(name).unacked, itsTag, `[${text}, "", "${queue}"]`);
     await client.zadd(keys.book(name).unackedIndex, 1, itsTag);
@@ -263,4 +265,23 @@ describe.concurrent('parking', () => {
     await tendUntil({ parked: 0, unsorted: 1, needsWorker: true });
     expect(idsOf(await claimAll(await worker(), 1))).toBe('a1');
   });
+});
+
+test('a full Redis parks nothing, and loses nothing', async () => {
+  const { send, tendUntil, client, transport, queue, worker, broker } = await lab();
+  await send('a1');
+  await tendUntil({ parked: 1 });
+  await client.config('SET', 'maxmemory', '1');
+  onTestFinished(async () => {
+    await client.config('SET', 'maxmemory', '0');
+  });
+  await send('a2 a3');
+  await until(async () => {
+    await broker.tendLines(queue);
+    expect((await transport.count([queue])).get(queue)?.listeners).toBe(0);
+  });
+  await tendUntil({ parked: 1, unsorted: 2 });
+  await client.config('SET', 'maxmemory', '0');
+  await tendUntil({ parked: 3, unsorted: 0 });
+  expect(idsOf(await claimAll(await worker(), 3))).toBe('a1 a2 a3');
 });

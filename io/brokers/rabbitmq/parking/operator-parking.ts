@@ -32,6 +32,8 @@ export class OperatorParking {
     const sent = await unparkSome(this.#options, queue);
     if (sent !== 'Lined') return { hasWorkLeft: reading.hasWorkLeft || sent > 0 };
     this.#keepParking(queue);
+    const failure = this.#parkers.get(queue)?.parker.failure;
+    if (failure !== undefined) throw failure;
     return reading;
   }
 

@@ -50,6 +50,8 @@ type Tap = Pick<QueueTap, 'stillHas' | 'release'>;
 
 /** The messages that a parker has got from RabbitMQ, until Redis has them. Methods throw `BrokerUnavailable`. */
 export class ParkMessages {
+  /** Why the latest call of the script has failed, if it has. */
+  failure: Error | undefined;
   readonly #options: ParkMessagesOptions;
   readonly #worker: string;
   readonly #recent = new RecentEnds();
@@ -131,8 +133,12 @@ export class ParkMessages {
     const notes = { acknowledged: this.#acknowledged, doubted: this.#doubted };
     // The prefetch keeps the bound. To give a message back would cost it its place, and quorum queues count that.
     const request = JSON.stringify({ queue, parker, ...presence, ...notes, exceeds: true, messages });
-    const answer = await answered(park.run(client, [], [this.#worker, request, ...part.map(({ text }) => text)]));
-    [this.#acknowledged, this.#doubted] = [[], []];
+    const args = [this.#worker, request, ...part.map(({ text }) => text)];
+    const answer = await answered(park.run(client, [], args)).catch((error: unknown) => {
+      this.failure = error as Error;
+      throw error;
+    });
+    [this.#acknowledged, this.#doubted, this.failure] = [[], [], undefined];
     return JSON.parse(String(answer)) as ParkingState;
   }
 }

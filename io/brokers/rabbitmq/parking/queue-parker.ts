@@ -57,6 +57,11 @@ export class QueueParker {
     return this.#messages.waiting;
   }
 
+  /** What Redis has said, if it parks nothing at present. */
+  get failure(): Error | undefined {
+    return this.#messages.failure;
+  }
+
   /** Resolves when all that it had is parked, or back in RabbitMQ. */
   close(): Promise<void> {
     this.#end.abort();
