@@ -66,7 +66,7 @@ const messagesOf = (keys: readonly string[], task = 'gate'): string[] =>
 const times = <T>(count: number, each: T): T[] => Array.from({ length: count }, () => each);
 
 describe.concurrent('a queue with rules by key', () => {
-  test('lets later items and other Workflows pass the steps of a loud key, which a cancel removes', async () => {
+  test('lets later items and other Workflows pass the steps of a loud key, which a limit or a cancel removes', async () => {
     await openQueue('turns', mutex);
     const group = [...times(300, step('turns', 'loud', 'loud')), step('turns', 'late', 'late')];
     await lab.space.create('Workflow', 'loud', { group });
@@ -76,6 +76,8 @@ describe.concurrent('a queue with rules by key', () => {
       chain: times(2, { ...step('turns', 'q', 'quiet'), immutable: true }),
     });
     await lab.untilState('quiet', 'Succeeded');
+    await lab.space.create('Workflow', 'impatient', { ...step('turns', 'loud', 'loud'), waitLimit: '1s' });
+    expect((await lab.untilState('impatient', 'Failed')).failures?.[0]?.message).toContain('waited for its key');
     await untilQueue('turns', { waiting: 299, parked: 299, startable: 0, held: 0, inFlight: 2 });
     await lab.patch('loud', { cancel: true });
     await lab.untilState('loud', 'Cancelled');

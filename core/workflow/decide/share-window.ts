@@ -55,7 +55,7 @@ export interface LinesFacts {
 
 /** So many messages of a queue may wait for their keys. Each costs Redis its size, and each sweep looks for it. */
 export const mostParked = 10_000;
-/** So many of them are sent before a reading has shown how large they are. */
+/** So many are sent before a reading has shown how large they are, and no more than were sent before. */
 const mostUnsorted = 500;
 
 /**
@@ -64,7 +64,7 @@ const mostUnsorted = 500;
  */
 export function roomInLines(facts: WindowFacts, { takesTurns, isFull, unsorted }: LinesFacts): number {
   if (isFull) return 0;
-  const room = Math.max(roomOf(facts), takesTurns ? mostUnsorted - unsorted : 0);
+  const room = Math.max(roomOf(facts), takesTurns ? Math.min(mostUnsorted, facts.inFlight - unsorted) - unsorted : 0);
   return Math.min(room, mostParked + (facts.slots ?? 0) - facts.inFlight);
 }
 

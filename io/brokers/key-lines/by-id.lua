@@ -1,7 +1,7 @@
 -- Finds messages in the lines of a queue by their ids.
 --
--- ARGV: the prefix of the keys, the queue, `Find` or `Remove`, and the ids.
--- Returns the id of each message that is there. After `Remove` its text follows each id.
+-- ARGV: the prefix of the keys, the queue, `Find`, `Remove` or `Discard`, and the ids.
+-- Returns the id of each message that is there. After `Remove` its text follows each id; `Discard` removes it without.
 
 --include open-lines.lua
 
@@ -11,6 +11,7 @@ for at = 4, lines.count() > 0 and #ARGV or 0 do
   if redis.call('HEXISTS', lines.base .. 'texts', ARGV[at]) == 1 then
     found[#found + 1] = ARGV[at]
     if ARGV[3] == 'Remove' then found[#found + 1] = lines.remove(ARGV[at]) end
+    if ARGV[3] == 'Discard' then lines.remove(ARGV[at]) end
   end
 end
 lines.close()

@@ -39,10 +39,9 @@ export class RedisLines {
     return this.#byId(queue, 'Find', [...ids]);
   }
 
-  /** Removes the messages with these ids, and returns their texts by id. */
-  async withdraw(queue: string, ids: Iterable<string>): Promise<ReadonlyMap<string, string>> {
-    const found = await this.#byId(queue, 'Remove', [...ids]);
-    return new Map(found.flatMap((id, at) => (at % 2 === 0 ? [[id, found[at + 1] ?? '']] : [])));
+  /** Removes the messages with these ids, and returns the ids that it found. Their texts might not fit into an answer. */
+  async withdraw(queue: string, ids: Iterable<string>): Promise<ReadonlySet<string>> {
+    return new Set(await this.#byId(queue, 'Discard', [...ids]));
   }
 
   /** May be repeated after an error. */
@@ -54,7 +53,7 @@ export class RedisLines {
     else if ((await say('Ended')) === 'Wanted') await say('Outcome', outcome());
   }
 
-  async #byId(queue: string, todo: 'Find' | 'Remove', ids: readonly string[]): Promise<readonly string[]> {
+  async #byId(queue: string, todo: 'Find' | 'Discard', ids: readonly string[]): Promise<readonly string[]> {
     const { client, prefix } = this.#options;
     const found: string[] = [];
     // Most queues have no lines.

@@ -127,11 +127,10 @@ export class RedisBroker implements Broker {
     found?: (text: string) => void,
   ): Promise<ReadonlySet<string>> {
     const withdrawn = new Set(await this.#schedule.withdraw(ids));
+    // `found` is for canvases, which are never parked.
     const unpark = async (): Promise<void> => {
-      for (const [id, text] of await this.#lines.withdraw(queue, ids)) {
-        found?.(text);
-        withdrawn.add(id);
-      }
+      const left = [...ids].filter((id) => !withdrawn.has(id));
+      for (const id of await this.#lines.withdraw(queue, left)) withdrawn.add(id);
     };
     await unpark();
     let areWhole = true;

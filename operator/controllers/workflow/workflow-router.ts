@@ -3,6 +3,7 @@ import type { RetryPolicy } from '#core/canvas/element.ts';
 import { retryOf } from '#core/canvas/normalise.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
+import { keyRulesOf } from '#core/resources/key-rules-of.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { buildRouteTable, resolveQueue, type RoutedQueue, type RouteTable } from '#core/routing/route-table.ts';
@@ -18,6 +19,7 @@ export interface RouteToQueue {
   readonly retry: RetryPolicy | undefined;
   readonly hasOwnResults: boolean;
   readonly isPaused?: boolean;
+  readonly hasKeyRules?: true;
 }
 
 /** The routes that the TaskQueues and WorkerPools of one namespace define. Made anew when one of them changes. */
@@ -28,6 +30,7 @@ export class NamespaceRoutes {
   readonly #retries: ReadonlyMap<string, RetryPolicy>;
   readonly #withOwnResults: ReadonlySet<string>;
   readonly #paused: ReadonlySet<string>;
+  readonly #keyed: ReadonlySet<string>;
 
   constructor(queues: readonly TaskQueue[], pools: readonly WorkerPool[]) {
     this.#table = buildRouteTable(queues.map(routedQueueOf));
@@ -36,6 +39,7 @@ export class NamespaceRoutes {
     );
     this.#withOwnResults = queuesWithOwnResults(pools);
     this.#paused = new Set(queues.filter(({ spec }) => spec.paused === true).map(({ metadata }) => metadata.name));
+    this.#keyed = new Set(queues.flatMap(({ metadata, spec }) => (keyRulesOf(spec) ? metadata.name : [])));
     const { Celery = [], TypeScript = [] } = Object.groupBy(pools, ({ spec }) => spec.runtime);
     const celerys = new Set(Celery.flatMap(({ spec }) => spec.queues));
     this.#own = new Set(TypeScript.flatMap(({ spec }) => spec.queues).filter((queue) => !celerys.has(queue)));
@@ -53,7 +57,8 @@ export class NamespaceRoutes {
     const { name } = found.value;
     const [retry, hasOwnResults] = [this.#retries.get(name), this.#withOwnResults.has(name)];
     const paused = this.#paused.has(name) ? { isPaused: true } : {};
-    return { queue: found.value, carriesErrbacks: !this.#own.has(name), retry, hasOwnResults, ...paused };
+    const keyed = this.#keyed.has(name) ? { hasKeyRules: true as const } : {};
+    return { queue: found.value, carriesErrbacks: !this.#own.has(name), retry, hasOwnResults, ...paused, ...keyed };
   }
 }
 
@@ -101,7 +106,7 @@ function readsResultsOf(home: OpenConnection, { resultsRunId, settings }: OpenCo
 }
 
 function routeTo(
-  { queue, carriesErrbacks, retry, hasOwnResults, isPaused }: RouteToQueue,
+  { queue, carriesErrbacks, retry, hasOwnResults, isPaused, hasKeyRules }: RouteToQueue,
   connection: OpenConnection,
   home: OpenConnection,
 ): Route {
@@ -117,7 +122,7 @@ function routeTo(
     ...(hasOwnResults && connection === home ? { hasOwnResults } : {}),
     ...(isPaused === true ? { isPaused } : {}),
     ...(connection.broker.traits.servesHighestFirst ? { usualPriority: 0 } : {}),
-    ...defined({ retry, valuesAbove: connection.settings.values && queue.valuesAbove }),
+    ...defined({ retry, hasKeyRules, valuesAbove: connection.settings.values && queue.valuesAbove }),
   };
 }
 

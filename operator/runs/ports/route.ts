@@ -41,6 +41,8 @@ export interface Route {
   readonly hasOwnResults?: true;
   /** Workers take nothing from the queue. */
   readonly isPaused?: true;
+  /** The queue has `perKey` or `unique`. */
+  readonly hasKeyRules?: true;
   /** Results with more bytes go to the value store. Absent: the queue or its connection has no such setting. */
   readonly valuesAbove?: number;
 }

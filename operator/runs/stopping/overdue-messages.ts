@@ -2,6 +2,7 @@ import { stepAt } from '#core/canvas/plan.ts';
 import { counted } from '#core/why/why.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
 import type { Overdue } from '#core/workflow/status/overdue.ts';
+import type { Route } from '../ports/route.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { membersInFlight } from '../window/due-attempts.ts';
@@ -28,7 +29,7 @@ export class OverdueMessages {
     const obstacle = sent === undefined ? this.#heldBy(step, slot) : this.#keptInOutboxBy(sent);
     if (limit !== undefined && obstacle !== undefined)
       return `${stepAt(plan, step).path}: it was not sent ${limit}: ${obstacle}${queue}`;
-    return `${message}${route?.isPaused === true ? ': its TaskQueue was paused' : ''}${queue}`;
+    return `${message}${hintOf(route)}${queue}`;
   }
 
   /** Undefined for a task that only the window holds back: it waits for a worker like those in its queue. */
@@ -51,4 +52,9 @@ export class OverdueMessages {
     if (!this.#run.outbox.holds(messageId)) return undefined;
     return this.#run.settings.suspended ? suspended : 'the broker did not take its message';
   }
+}
+
+function hintOf(route: Route | undefined): string {
+  if (route?.isPaused === true) return ': its TaskQueue was paused';
+  return route?.hasKeyRules === true ? ': it may have waited for its key or for an equal call' : '';
 }

@@ -1,6 +1,7 @@
 import {
   allowedAhead,
   allowedUnclaimed,
+  mostParked,
   roomInLines,
   roomOf,
   type LinesFacts,
@@ -186,7 +187,7 @@ export class WindowQueue {
 
   /**
    * When no more messages may be parked, each run still has a usual window of its own, while workers lack tasks that can
-   * begin. The small runs are many, and have a bound already.
+   * begin. The small runs are many in one, so they have more.
    */
   #dealLines(open: readonly TeamTurns[], lines: LinesFacts, now: Now): readonly Bid[] {
     const [dealt, facts]: [Bid[], WindowFacts] = [[], this.#facts(now)];
@@ -199,7 +200,7 @@ export class WindowQueue {
     };
     share(roomInLines(facts, { ...lines, unsorted: lines.unsorted + this.#grantedSince + this.#grantedBefore }));
     const usual = (now.slots ?? 0) + allowedUnclaimed(facts);
-    share(roomOf(facts), (part) => part.run === guestsInWindow || heldBy(part) < usual);
+    share(roomOf(facts), (part) => heldBy(part) < usual + (part.run === guestsInWindow ? mostParked : 0));
     return dealt;
   }
 

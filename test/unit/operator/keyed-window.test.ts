@@ -31,13 +31,13 @@ test('a map of a million tasks that wait for their key parks a bounded number, a
   expect(fill('quiet', 3)).toBe(3);
   // Two portions of the 36 messages that may wait.
   expect(fill('also loud', 1_000_000)).toBe(72);
-  expect(fill(guestsInWindow, 2_000)).toBe(2_000);
+  expect(fill(guestsInWindow, 100_000)).toBeCloseTo(mostParked, -3);
 });
 
-test('keys get their turns also if all tasks can begin, and a reading comes between two portions', () => {
+test('keys get their turns also if all tasks can begin, and a first portion shows how large they are', () => {
   const { take, fill } = openWindow({});
-  expect([take('a', 5_000), take('a', 4_500)]).toEqual([500, 0]);
-  expect(fill('a', 4_500, 5_000)).toBe(4_500);
+  expect([take('a', 5_046), take('a', 5_000)]).toEqual([46, 0]);
+  expect(fill('a', 5_000, 5_000)).toBe(5_000);
 });
 
 test('with unique alone, only tasks that cannot begin widen the window', () => {
