@@ -20,6 +20,11 @@ export type BullMqPeer = {
   readonly options: BenchOptions;
   /** Tasks per second, from a full queue until all results are stored. */
   drained(tasks: number): Promise<number>;
+  /**
+   * Adds jobs for so many different tenants to the paused queue, and then lets them run. With `isUnique` the tenant is
+   * the id of their `deduplication`.
+   */
+  timedDrain(calls: TenantCalls): Promise<{ sentMs: number; ranMs: number }>;
   /** Seconds from submitting a flow until its parent has counted the results of so many children. */
   fanIn(children: number): Promise<number>;
   /** Sends flows of three nested jobs. */
@@ -27,6 +32,9 @@ export type BullMqPeer = {
   stop(): Promise<void>;
 };
 
+export type TenantCalls = { readonly tasks: number; readonly tenants: number; readonly isUnique?: true };
+
+type NewJob = { readonly name: string; readonly data?: object; readonly opts?: object };
 type Flow = {
   readonly name: string;
   readonly queueName: string;
@@ -51,7 +59,7 @@ interface Library {
     name: string,
     settings: Settings,
   ) => {
-    addBulk(jobs: readonly { readonly name: string }[]): Promise<unknown>;
+    addBulk(jobs: readonly NewJob[]): Promise<unknown>;
     getJob(id: string): Promise<Job | undefined>;
     pause(): Promise<void>;
     resume(): Promise<void>;
@@ -98,14 +106,19 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
     return (performance.now() - startedMs) / 1000;
   }
 
+  async function timedDrain(tasks: number, jobOf: (nth: number) => NewJob, runs = tasks) {
+    await queue.pause();
+    const sending = performance.now();
+    for (let sent = 0; sent < tasks; sent += A_CALL)
+      await queue.addBulk(Array.from({ length: Math.min(tasks - sent, A_CALL) }, (_each, at) => jobOf(sent + at)));
+    const sentMs = performance.now() - sending;
+    return { sentMs, ranMs: 1000 * (await timed(runs, () => queue.resume().then(() => []))) };
+  }
+
   return {
     options,
-    drained: async (tasks) => {
-      await queue.pause();
-      for (let left = tasks; left > 0; left -= A_CALL)
-        await queue.addBulk(Array.from({ length: Math.min(left, A_CALL) }, () => ({ name: 'noop' })));
-      return tasks / (await timed(tasks, () => queue.resume().then(() => [])));
-    },
+    drained: async (tasks) => (tasks / (await timedDrain(tasks, () => ({ name: 'noop' }))).ranMs) * 1000,
+    timedDrain: (calls) => timedDrain(calls.tasks, (nth) => tenantJob(nth, calls), calls.isUnique && calls.tenants),
     fanIn: (count) => {
       const flow = { name: 'count', queueName, children: Array.from({ length: count }, () => noop) };
       return timed(count + 1, async () => [(await flows.add(flow)).job.id], count);
@@ -123,4 +136,9 @@ export async function startBullMqPeer(options: BenchOptions, url: string): Promi
 
 function hasFailed(job: Job | undefined): boolean | undefined {
   return job?.finishedOn === undefined ? undefined : job.failedReason !== undefined;
+}
+
+function tenantJob(nth: number, { tenants, isUnique }: TenantCalls): NewJob {
+  const tenant = `tenant-${nth % tenants}`;
+  return { name: 'noop', data: { tenant }, ...(isUnique ? { opts: { deduplication: { id: tenant } } } : {}) };
 }

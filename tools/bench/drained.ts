@@ -12,24 +12,39 @@ const LOOK_AGAIN_MS = 5;
 /** On a busy machine a worker may be slow. It has failed only when nothing moves any more. */
 const MOST_STILL_MS = 60_000;
 
-/**
- * Tasks per second. Time starts when all messages appear in the queue at once, and ends when every result is in Redis.
- * Rejects if a task has failed.
- */
+/** Tasks per second. */
 export async function drained(of: WorkerQueue, task: string, tasks: number): Promise<number> {
+  return (tasks / (await timedDrain(of, { task, tasks })).ranMs) * 1000;
+}
+
+export interface Calls {
+  readonly task: string;
+  readonly tasks: number;
+  /** The keyword arguments of each call. Default: none. */
+  readonly kwargsOf?: (nth: number) => object;
+}
+
+/**
+ * `sentMs` is the time to build and send the messages. `ranMs` starts when all appear in the queue at once, and ends when
+ * every result is in Redis. Rejects if a task has failed.
+ */
+export async function timedDrain(of: WorkerQueue, calls: Calls): Promise<{ sentMs: number; ranMs: number }> {
+  const { task, tasks, kwargsOf = () => ({}) } = calls;
   const redis = new Redis(of.redisUrl);
   const queue = stagedQueue(of, redis);
   try {
     const ids = Array.from({ length: tasks }, () => randomUUID());
+    const sending = performance.now();
     for (let sent = 0; sent < tasks; sent += A_CALL) {
-      await queue.stage(ids.slice(sent, sent + A_CALL).map((id) => noArguments(of.name, task, id)));
+      const some = ids.slice(sent, sent + A_CALL);
+      await queue.stage(some.map((id, at) => messageFor({ queue: of.name, task, id, kwargs: kwargsOf(sent + at) })));
     }
     const started = performance.now();
     await queue.open();
     await untilStored(redis, queue, ids);
-    const tookMs = performance.now() - started;
+    const ranMs = performance.now() - started;
     await refuseFailures(redis, task, ids);
-    return (tasks / tookMs) * 1000;
+    return { sentMs: started - sending, ranMs };
   } finally {
     await queue.close();
     redis.disconnect();
@@ -69,7 +84,7 @@ async function stillText(redis: Redis, queue: StagedQueue, ids: readonly string[
   return `nothing has moved for ${MOST_STILL_MS / 1000} s: ${stored} of ${ids.length} tasks have a result, and ${waiting} messages wait in the queue`;
 }
 
-function resultKey(id: string): string {
+export function resultKey(id: string): string {
   return `celery-task-meta-${id}`;
 }
 
@@ -77,4 +92,11 @@ function resultKey(id: string): string {
 export function noArguments(queue: string, task: string, id: string): string {
   const empty = { argsText: '[]' as JsonText, kwargsText: '{}' as JsonText };
   return encodeTaskMessage({ id, task, ...empty, queue, deliveryTag: randomUUID() });
+}
+
+type Call = Readonly<Record<'queue' | 'task' | 'id', string>> & { readonly args?: unknown[]; readonly kwargs: object };
+
+export function messageFor({ args = [], kwargs, ...call }: Call): string {
+  const texts = { argsText: JSON.stringify(args) as JsonText, kwargsText: JSON.stringify(kwargs) as JsonText };
+  return encodeTaskMessage({ ...call, ...texts, deliveryTag: randomUUID() });
 }

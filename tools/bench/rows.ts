@@ -11,6 +11,7 @@ import { fanOutRow } from './rows/fan-out.ts';
 import { floodRow } from './rows/flood.ts';
 import { growthRow } from './rows/growth.ts';
 import { idleRow } from './rows/idle.ts';
+import { keysRow } from './rows/keys.ts';
 import { leaderRow } from './rows/leader.ts';
 import { listsRow } from './rows/lists.ts';
 import { liveRow } from './rows/live.ts';
@@ -50,6 +51,7 @@ export const rows: readonly Row[] = [
   smallChainsRow,
   taskCostRow,
   fairRow,
+  keysRow,
   writesRow,
   scaleUpRow,
   scaleInRow,

@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
 
 /** A queue that is filled before its worker sees the first message. */
@@ -33,7 +34,7 @@ function inRedis(redis: Redis, queue: string): StagedQueue {
     open: async () => {
       await redis.rename(staging, queue);
     },
-    waiting: () => redis.llen(queue),
+    waiting: async () => (await redis.llen(queue)) || redis.hlen(`${new BrokerKeys('').lines(queue)}texts`),
     close: () => Promise.resolve(),
   };
 }

@@ -1,0 +1,60 @@
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Redis } from 'ioredis';
+import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
+import { until } from '../cluster/kube-api.ts';
+import { benchQueue, type Bench } from './bench.ts';
+import { messageFor, resultKey } from './drained.ts';
+import type { Values } from './row.ts';
+import { setRules } from './ruled-queue.ts';
+import { patienceMs, repeats } from './size.ts';
+import { stagedQueue } from './staged-queue.ts';
+
+export const LOUD_TASK_MS = 100;
+const A_CALL = 500;
+const QUIET_TASKS = 5;
+const perKey = { key: 'args[1]' };
+
+/** Sorts the backlog of one tenant, and then sends the tasks of another. It leaves the queue empty and paused. */
+export async function besideLoudTenant(bench: Bench, backlog: number): Promise<Values> {
+  const { redis, redisUrl, options } = bench;
+  await setRules(bench, { perKey, paused: true });
+  const queue = stagedQueue({ name: benchQueue, redisUrl }, redis);
+  const ids = Array.from({ length: backlog }, () => randomUUID());
+  const loud = (id: string): string =>
+    messageFor({ queue: benchQueue, task: 'pause', id, args: [LOUD_TASK_MS, 'loud'], kwargs: {} });
+  const before = await usedBytes(redis);
+  for (let sent = 0; sent < backlog; sent += A_CALL) await queue.stage(ids.slice(sent, sent + A_CALL).map(loud));
+  const listedBytes = ((await usedBytes(redis)) - before) / backlog;
+  const started = performance.now();
+  await queue.open();
+  while ((await redis.llen(benchQueue)) > 0) await sleep(20);
+  const sorting = (performance.now() - started) / 1000;
+  const parkedBytes = ((await usedBytes(redis)) - before) / backlog;
+
+  await setRules(bench, { perKey });
+  await resultOf(bench, ids[0] ?? '');
+  const waitsMs: number[] = [];
+  while (waitsMs.length < repeats(options, QUIET_TASKS)) waitsMs.push(await quietWaitMs(bench));
+  await setRules(bench, { paused: true });
+  await redis.del(benchQueue);
+  return { sorting, listedBytes, parkedBytes, quiet: Math.max(...waitsMs) };
+}
+
+async function quietWaitMs(bench: Bench): Promise<number> {
+  const id = randomUUID();
+  const text = messageFor({ queue: benchQueue, task: 'late', id, args: [Date.now(), 'quiet'], kwargs: {} });
+  await new RedisBroker({ client: bench.redis, prefix: '' }).publish([{ queue: benchQueue, priority: 0, text }]);
+  return resultOf(bench, id);
+}
+
+async function resultOf({ redis, options }: Bench, id: string): Promise<number> {
+  const stored = async () =>
+    JSON.parse((await redis.get(resultKey(id))) ?? '{}') as { status?: string; result?: number };
+  await until(`task ${id} succeeds`, patienceMs(options), async () => (await stored()).status === 'SUCCESS');
+  return (await stored()).result ?? Number.NaN;
+}
+
+async function usedBytes(redis: Redis): Promise<number> {
+  return Number(/^used_memory:(\d+)/m.exec(await redis.info('memory'))?.[1]);
+}

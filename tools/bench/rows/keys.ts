@@ -1,0 +1,147 @@
+import type { BenchOptions } from '../bench-options.ts';
+import { benchQueue, type Bench } from '../bench.ts';
+import type { TenantCalls } from '../bullmq-peer.ts';
+import { timedDrain } from '../drained.ts';
+import { besideLoudTenant, LOUD_TASK_MS } from '../loud-tenant.ts';
+import type { Figure, Row, Values } from '../row.ts';
+import { bytesOfIdleLines, setRules, type Rules } from '../ruled-queue.ts';
+import { counted, repeats, sized } from '../size.ts';
+
+const [tasks, keys, fewKeys, backlog, warmUps] = [20_000, 10_000, 100, 100_000, 5_000];
+const key = 'kwargs.tenant';
+
+type Times = { readonly sentMs: number; readonly ranMs: number };
+
+/** The calls of each case, for both sides. */
+function casesOf(options: BenchOptions) {
+  const tenants = sized(options, keys);
+  return {
+    warmUp: { tasks: repeats(options, warmUps), tenants },
+    plain: { tasks: sized(options, tasks), tenants },
+    distinct: { tasks: tenants, tenants, isUnique: true },
+    repeated: { tasks: tenants, tenants: sized(options, fewKeys), isUnique: true },
+  } satisfies Record<string, TenantCalls>;
+}
+
+const ran = (calls: TenantCalls, { ranMs }: Times): number => (calls.tasks / ranMs) * 1000;
+const sentAndRan = (calls: TenantCalls, { sentMs, ranMs }: Times): number => (calls.tasks / (sentMs + ranMs)) * 1000;
+
+/** What `perKey` and `unique` cost, and what a loud tenant costs a quiet one. */
+export const keysRow: Row = {
+  id: 'keys',
+  figures: (options) => [...speedFigures(options), ...backlogFigures(options)],
+  ours: async (bench, { inTurns }) => {
+    const { warmUp } = casesOf(bench.options);
+    await timedWith(bench, { perKey: { key } }, warmUp);
+    await timedWith(bench, {}, warmUp);
+    await timedWith(bench, {}, warmUp, 'noop_in_thread');
+    const speeds = await inTurns(() => ourSpeeds(bench));
+    const behind = await inTurns(() => besideLoudTenant(bench, sized(bench.options, backlog)), 1);
+    await setRules(bench, {});
+    return { ...speeds, ...behind };
+  },
+  peers: {
+    BullMQ: async (peer, { inTurns }) => {
+      const { warmUp, plain, distinct, repeated } = casesOf(peer.options);
+      await peer.drained(3 * warmUp.tasks);
+      return inTurns(async () => {
+        const ofPlain = await peer.timedDrain(plain);
+        return {
+          plain: ran(plain, ofPlain),
+          sentPlain: sentAndRan(plain, ofPlain),
+          sentDistinct: sentAndRan(distinct, await peer.timedDrain(distinct)),
+          sentRepeated: sentAndRan(repeated, await peer.timedDrain(repeated)),
+        };
+      });
+    },
+  },
+};
+
+function speedFigures(options: BenchOptions): readonly Figure[] {
+  const { plain, distinct, repeated } = casesOf(options);
+  const rate = { unit: '/s', better: 'Higher' } as const;
+  const cost = { unit: 'µs', better: 'Lower' } as const;
+  const share = { unit: '×', better: 'Higher', target: 0.5 } as const;
+  return [
+    { key: 'plain', what: 'tasks with one argument, in a queue without rules', ...rate },
+    { key: 'turns', what: `share of that with perKey over ${counted(plain.tenants)} keys`, ...share },
+    { key: 'mutex', what: 'the same with maxInFlight: 1 for each key', ...share },
+    { key: 'unique', what: `share of that with unique, ${counted(distinct.tasks)} different calls`, ...share },
+    { key: 'threads', what: 'share with perKey for tasks in threads, as they run by default', ...share },
+    {
+      key: 'sentPlain',
+      what: 'calls sent and then run: without rules',
+      ...rate,
+      note: "the time to send counts, because BullMQ's deduplication works then",
+    },
+    { key: 'sentDistinct', what: `the same: unique, ${counted(distinct.tasks)} different calls`, ...rate },
+    {
+      key: 'sentRepeated',
+      what: `the same: unique, ${counted(repeated.tasks)} calls of which ${counted(repeated.tenants)} differ`,
+      ...rate,
+      note: 'Arpeggio stores a result for each call, and BullMQ drops the duplicates',
+    },
+    { key: 'redisPlain', what: "Redis' processor time a task: without rules", ...cost },
+    { key: 'redisTurns', what: "Redis' processor time a task: perKey", ...cost },
+    { key: 'redisUnique', what: "Redis' processor time a task: unique", ...cost },
+    { key: 'idleBytes', what: 'memory of the lines after all those keys', unit: 'B', better: 'Lower', target: 1_000 },
+  ];
+}
+
+function backlogFigures(options: BenchOptions): readonly Figure[] {
+  const many = counted(sized(options, backlog));
+  return [
+    { key: 'sorting', what: `sorting ${many} messages of one tenant`, unit: 's', better: 'Lower' },
+    {
+      key: 'quiet',
+      what: `a quiet tenant's task behind those ${many}, sent → begun`,
+      unit: 'ms',
+      better: 'Lower',
+      target: 2_000,
+      note: `the loud tenant fills all slots with tasks of ${LOUD_TASK_MS} ms; the longest of five`,
+    },
+    { key: 'listedBytes', what: "Redis' memory for a message: in a list", unit: 'B', better: 'Lower' },
+    { key: 'parkedBytes', what: "Redis' memory for a message: parked", unit: 'B', better: 'Lower' },
+  ];
+}
+
+async function ourSpeeds(bench: Bench): Promise<Values> {
+  const { plain, distinct, repeated } = casesOf(bench.options);
+  const unique = [{ task: 'noop' }];
+  const ofThreads = await timedWith(bench, {}, plain, 'noop_in_thread');
+  const ofPlain = await timedWith(bench, {}, plain);
+  const ofTurns = await timedWith(bench, { perKey: { key } }, plain);
+  const ofTurnsInThreads = await timedWith(bench, { perKey: { key } }, plain, 'noop_in_thread');
+  const ofMutex = await timedWith(bench, { perKey: { key, maxInFlight: 1 } }, plain);
+  const ofDistinct = await timedWith(bench, { unique }, distinct);
+  const ofRepeated = await timedWith(bench, { unique }, repeated);
+  const usual = ran(plain, ofPlain);
+  return {
+    plain: usual,
+    turns: ran(plain, ofTurns) / usual,
+    mutex: ran(plain, ofMutex) / usual,
+    unique: ran(distinct, ofDistinct) / usual,
+    threads: ofThreads.ranMs / ofTurnsInThreads.ranMs,
+    sentPlain: sentAndRan(plain, ofPlain),
+    sentDistinct: sentAndRan(distinct, ofDistinct),
+    sentRepeated: sentAndRan(repeated, ofRepeated),
+    redisPlain: ofPlain.redisUs,
+    redisTurns: ofTurns.redisUs,
+    redisUnique: ofDistinct.redisUs,
+    idleBytes: await bytesOfIdleLines(bench),
+  };
+}
+
+/** `redisUs` is Redis' processor time for one task. */
+async function timedWith(bench: Bench, rules: Rules, { tasks: count, tenants }: TenantCalls, task = 'noop') {
+  const usedSeconds = async (): Promise<number> =>
+    [...(await bench.redis.info('cpu')).matchAll(/^used_cpu_(?:sys|user):(\S+)/gm)].reduce(
+      (sum, [, seconds]) => sum + Number(seconds),
+      0,
+    );
+  await setRules(bench, rules);
+  const kwargsOf = (nth: number): object => ({ tenant: `tenant-${nth % tenants}` });
+  const before = await usedSeconds();
+  const times = await timedDrain({ name: benchQueue, redisUrl: bench.redisUrl }, { task, tasks: count, kwargsOf });
+  return { ...times, redisUs: (((await usedSeconds()) - before) / count) * 1e6 };
+}

@@ -1,0 +1,37 @@
+import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
+import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
+import { rulesText } from '#core/traffic/traffic-rules.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { until } from '../cluster/kube-api.ts';
+import { benchQueue, type Bench } from './bench.ts';
+import { patienceMs } from './size.ts';
+
+export type Rules = Pick<TaskQueueSpec, 'perKey' | 'unique' | 'paused'>;
+
+const keys = new BrokerKeys('');
+
+/** Gives the worker's TaskQueue these rules and no others. Resolves when they hold, and lines without a rule are gone. */
+export async function setRules({ client, redis, options }: Bench, rules: Rules): Promise<void> {
+  const patch = [{ op: 'replace', path: '/spec', value: { queueName: benchQueue, ...rules } }];
+  await client.call({
+    method: 'PATCH',
+    path: '/apis/arpeggio.dev/v1alpha1/namespaces/bench/taskqueues/default',
+    contentType: 'application/json-patch+json',
+    body: JSON.stringify(patch),
+  });
+  const given = trafficRulesOf(rules);
+  const wanted = given === undefined ? null : rulesText(given);
+  const hasLines = (rules.perKey ?? rules.unique) !== undefined;
+  await until(`the queue has the rules ${JSON.stringify(rules)}`, patienceMs(options), async () => {
+    const stored = await redis.hget(keys.traffic, benchQueue);
+    return stored === wanted && (await redis.sismember(keys.linedQueues, benchQueue)) === Number(hasLines);
+  });
+}
+
+/** What the lines of the queue keep in Redis once no task has a place there any more. */
+export async function bytesOfIdleLines({ redis, options }: Bench): Promise<number> {
+  const base = keys.lines(benchQueue);
+  await until('all places are free', patienceMs(options), async () => (await redis.exists(`${base}workers`)) === 0);
+  const sizes = await Promise.all((await redis.keys(`${base}*`)).map((key) => redis.memory('USAGE', key)));
+  return sizes.reduce<number>((sum, bytes) => sum + (bytes ?? 0), 0);
+}
