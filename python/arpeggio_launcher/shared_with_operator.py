@@ -3718,6 +3718,14 @@ end
 local prefix, header, id, how, outcome = unpack(ARGV)
 local name, queue = string.match(header, '^(%x+) (.+)')
 if not name then return 'Done' end
+local base = prefix .. 'arp:lines:' .. queue .. '$'
+local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
+local alone = not group.waiting and group.running
+if alone and alone.id == id and redis.call('EXISTS', base .. 'merged$' .. alone.merged) == 0 then
+  redis.call('HDEL', base .. 'calls', name)
+  if alone.awayUntil then redis.call('ZREM', base .. 'timers', name) end
+  return 'Done'
+end
 local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
 if how == 'Gone' then outcome = false end
 if lines.endSurvivor(name, id, outcome) then return 'Wanted' end

@@ -148,6 +148,19 @@ describe('unique', () => {
     expect(await tend()).toMatchObject({ parked: 0, merged: 2 });
   });
 
+  test('a survivor without equal calls leaves nothing behind, also if it reports after its tag has gone', async () => {
+    const { send, worker, lines, tend, client } = await lab({ unique: [{ task: 'work' }] });
+    const one = await worker();
+    await send([call('one')]);
+    const taken = await one.claim(9);
+    await one.end(taken);
+    await one.claim(9);
+    await lines.endSurvivor({ header: headerOf(taken[0], uniqueHeader), id: 'one', outcome: () => '{}' });
+    expect(await client.keys('arp:lines:*')).toEqual(['arp:lines:jobs$state']);
+    await send([call('two')]);
+    expect(await tend()).toMatchObject({ startable: 1, merged: 0 });
+  });
+
   test('Last runs the newest after the one that runs, and the one before it if that is revoked', async () => {
     const { send, worker, lines } = await lab({ unique: [{ task: 'work', key: 'args[0]', keep: 'Last' }] });
     const one = await worker();
