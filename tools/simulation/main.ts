@@ -28,6 +28,7 @@ const usage = `usage: npm run simulate -- [options]
   --graphs      only worlds whose canvases have dependsOn and maps within maps
   --cached      only worlds whose Workflows share a canvas with cached tasks
   --costs       only worlds in which the costs of pods and runs are booked; else every fiftieth seed has one besides
+  --keys        only worlds whose queue has perKey or unique; else every hundredth seed has one besides
   --operators N so many operators divide the namespaces, among rollouts and beside a released one
   --forgets     only worlds whose Redis may lose data: the last second, what a replica lacked, or everything
   --family NAME only worlds that are made for one promise: ${Object.keys(families).join(', ')}
@@ -35,18 +36,31 @@ const usage = `usage: npm run simulate -- [options]
   --bug NAME    with a planted bug: ${Object.keys(plantedBugs).join(', ')}`;
 
 const values = readOptions();
-const { bug, forgets, interrupted, canvases, graphs, cached, costs, family } = values;
+const { bug, forgets, interrupted, canvases, graphs, cached, costs, keys, family } = values;
 const pools = values.pools || interrupted;
 if (bug !== undefined && plantedBugs[bug] === undefined) failUsage(`no bug is ${bug}`);
 if (family !== undefined && families[family] === undefined) failUsage(`no family is ${family}`);
 const operators = values.operators === undefined ? undefined : whole('operators', values.operators);
-const planted = optionsOf({ bug, forgets, pools, interrupted, canvases, graphs, cached, costs, operators, family });
+const planted = optionsOf({
+  bug,
+  forgets,
+  pools,
+  interrupted,
+  canvases,
+  graphs,
+  cached,
+  costs,
+  keys,
+  operators,
+  family,
+});
 const worldFlags = [
   forgets ? ' --forgets' : '',
   canvases ? ' --canvases' : '',
   graphs ? ' --graphs' : '',
   cached ? ' --cached' : '',
   costs ? ' --costs' : '',
+  keys ? ' --keys' : '',
   interrupted ? ' --interrupted' : pools ? ' --pools' : '',
   operators === undefined ? '' : ` --operators ${operators}`,
   family === undefined ? '' : ` --family ${family}`,
@@ -84,6 +98,7 @@ function readOptions() {
         graphs: { type: 'boolean', default: false },
         cached: { type: 'boolean', default: false },
         costs: { type: 'boolean', default: false },
+        keys: { type: 'boolean', default: false },
         pools: { type: 'boolean', default: false },
         interrupted: { type: 'boolean', default: false },
         properties: { type: 'boolean', default: false },
@@ -117,6 +132,7 @@ async function runMany(count: number, from: number, threads: number): Promise<vo
     graphs,
     cached,
     costs,
+    keys,
     operators,
     family,
     ...(bug === undefined ? {} : { bug }),
@@ -186,7 +202,7 @@ async function showFailure(seed: number, violation: string): Promise<void> {
   const kind =
     worldFlags === ''
       ? ''
-      : `, ${JSON.stringify({ forgets, pools, interrupted, canvases, graphs, cached, costs, operators, family })}`;
+      : `, ${JSON.stringify({ forgets, pools, interrupted, canvases, graphs, cached, costs, keys, operators, family })}`;
   console.log('  to keep this world in `npm test`, add this row to test/simulation/rare-worlds.test.ts:');
   console.log(`    ['WHAT IT SHOWS', ${seed}, /${needs}/${kind}],`);
 }

@@ -22,6 +22,7 @@ export interface ManySeeds {
   readonly graphs?: boolean;
   readonly cached?: boolean;
   readonly costs?: boolean;
+  readonly keys?: boolean;
   /** So many operators divide the namespaces. Default: one leads in all. */
   readonly operators?: number | undefined;
   readonly family?: string | undefined;

@@ -17,6 +17,7 @@ import { pauseBugs } from './pools/pause-bugs.ts';
 import { poolBugs } from './pools/pool-bugs.ts';
 import { queueBugs } from './pools/queue-bugs.ts';
 import { weightBugs } from './pools/weight-bugs.ts';
+import { keyBugs } from './keys/key-bugs.ts';
 import { leaderBugs } from './leader-bugs.ts';
 import { limitBugs } from './limit-bugs.ts';
 import { listBugs } from './long-lists.ts';
@@ -87,6 +88,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...aheadBugs,
   ...pauseBugs,
   ...queueBugs,
+  ...keyBugs,
   ...weightBugs,
   ...limitBugs,
   ...cacheBugs,

@@ -3,9 +3,10 @@ import { CostWorld } from './cost/cost-world.ts';
 import { Chance } from './kernel/chance.ts';
 import type { FaultKind, Struck } from './kernel/faults.ts';
 import { noteJoinedSignals } from './kernel/joined-signals.ts';
+import { withKeys } from './keys/key-swarm.ts';
 import { smallRun } from './oracle/coverage.ts';
 import type { Findings } from './oracle/findings.ts';
-import { canvasPromises, type PromiseName } from './oracle/promises.ts';
+import { canvasPromises, keyPromises, type PromiseName } from './oracle/promises.ts';
 import { withReports } from './reports.ts';
 import { drawAimed, shareAimed, withAimedFaults } from './sent/aimed-faults.ts';
 import { withSentCanvases, withUsualPlaces } from './sent/sent-swarm.ts';
@@ -38,6 +39,8 @@ export interface SeedOptions extends Partial<Omit<WorldOptions, 'seed' | 'swarm'
   readonly canvasesSent?: boolean | undefined;
   /** Pods run drawn tasks, and their costs are booked. Default: in a second world of every fiftieth such seed. */
   readonly costs?: boolean | undefined;
+  /** The queue of a pool has rules by key. Default: in a second world of every hundredth such seed. */
+  readonly keys?: boolean | undefined;
   /** So many operators divide the namespaces. Default: one leads in all. */
   readonly operators?: number | undefined;
   /** Changes what the swarm drew. */
@@ -54,6 +57,7 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
   if (first.violation !== undefined || !isPlain) return first;
   if (seed % 40 === 7) return unlessBroken(first, await runWorld(seed, { ...options, swarm: withBoundedCanvases }));
   if (seed % 50 === 1) return together(first, await runWorld(seed, { ...options, costs: true }), new Set(['P38']));
+  if (seed % 100 === 3) return together(first, await runWorld(seed, { ...options, keys: true }), keyPromises);
   if (seed % 20 !== 0) return first;
   return together(first, await runWorld(seed, { ...options, canvasesSent: true }), canvasPromises);
 }
@@ -92,12 +96,12 @@ function swarmOf(chance: Chance, { kinds, forgets, pools, canvasesSent }: SeedOp
   return isOfAllKinds ? withReports(chance.split('reports'), usual) : usual;
 }
 
-function worldOf(seed: number, { costs, ...options }: SeedOptions): World | CostWorld {
+function worldOf(seed: number, { costs, keys, ...options }: SeedOptions): World | CostWorld {
   if (costs === true) return new CostWorld({ ...options, seed });
   const { kinds: _kinds, forgets: _forgets, pools: _pools, canvasesSent: _sent, ...others } = options;
   const { operators, swarm: change, ...rest } = others;
   const chance = new Chance(seed, 'swarm');
-  const usual = swarmOf(chance, options);
+  const usual = keys === true ? withKeys(swarmOf(chance, { ...options, pools: true }), seed) : swarmOf(chance, options);
   const drawn = operators === undefined ? usual : withDivision(chance.split('shares'), usual, operators);
   return new World({ ...rest, seed, swarm: change?.(drawn) ?? drawn });
 }

@@ -31,6 +31,8 @@ export interface SeedShare {
   readonly cached?: boolean;
   /** Pods run drawn tasks, and their costs are booked. */
   readonly costs?: boolean;
+  /** The queue of a pool has rules by key. */
+  readonly keys?: boolean;
   /** So many operators divide the namespaces. Default: one leads in all. */
   readonly operators?: number | undefined;
   /** Name of a family of worlds. */
@@ -77,6 +79,7 @@ export type WorldKind = Partial<
     | 'graphs'
     | 'cached'
     | 'costs'
+    | 'keys'
     | 'operators'
     | 'family'
   > &
@@ -96,7 +99,7 @@ function namedOptions({ bug = '', family = '' }: WorldKind): SeedOptions {
 export function optionsOf(kind: WorldKind): SeedOptions {
   const { isHealthy, forgets = false, pools, interrupted, canvases, graphs, operators } = kind;
   return {
-    ...defined({ operators, costs: kind.costs, variant: kind.variant }),
+    ...defined({ operators, costs: kind.costs, keys: kind.keys, variant: kind.variant }),
     ...namedOptions(kind),
     ...(isHealthy ? withoutBugs : {}),
     forgets,

@@ -2,6 +2,7 @@ import type { Chance } from './kernel/chance.ts';
 import type { FaultKind } from './kernel/faults.ts';
 import type { CanvasSize } from './canvas/random-canvas.ts';
 import { withEscalation, type Escalation } from './escalation.ts';
+import type { KeySwarm } from './keys/key-swarm.ts';
 import { drawPool, poolOccasions, type PoolSwarm } from './pools/pool-swarm.ts';
 import { withWeights } from './pools/queue-weights.ts';
 import type { SentSwarm } from './sent/sent-swarm.ts';
@@ -53,6 +54,8 @@ export interface Swarm {
   readonly pool?: PoolSwarm | undefined;
   /** A Celery client sends canvases; absent: a user submits Workflows. */
   readonly sent?: SentSwarm;
+  /** The queue of the pool has rules by key, and a client sends plain calls to it; absent: neither. */
+  readonly keys?: KeySwarm;
   /** Tasks run for long and tell how far they are. Default no. */
   readonly reports?: boolean;
   /** Canvases have `maxFailures`, and maps `maxParallel` and `batch`. Default no. */

@@ -31,6 +31,7 @@ import { Violation } from './oracle/violation.ts';
 import type { WorkflowCase } from './oracle/workflow-case.ts';
 import { withoutCheckpoints } from './checkpoints.ts';
 import { Disasters } from './disasters.ts';
+import { KeyWorld } from './keys/key-world.ts';
 import { PoolWorld, type ReaderPlant } from './pools/pool-world.ts';
 import { lateQueueMs, retryQueue, usualQueue } from './queues.ts';
 import { CeleryClient } from './sent/celery-client.ts';
@@ -101,6 +102,7 @@ export class World implements Surroundings {
   readonly disasters: Disasters;
   readonly pool: PoolWorld | undefined;
   readonly client: CeleryClient | undefined;
+  readonly keys: KeyWorld | undefined;
   #skews = new Map<string, number>();
 
   constructor(options: WorldOptions) {
@@ -114,6 +116,7 @@ export class World implements Surroundings {
       tell: options.tell,
       ...(isLong(swarm) ? { mostInAll: 300_000 } : {}),
       afterEach: () => {
+        this.keys?.look();
         if (this.oracle.violation !== undefined) throw this.oracle.violation;
         options.afterEach?.(this);
       },
@@ -147,10 +150,16 @@ export class World implements Surroundings {
     this.client = swarm.sent && new CeleryClient(this, swarm.sent);
     this.leadership = leadingIn(this);
     this.disasters = new Disasters(this);
-    const plant = options.reader ?? ((read) => read);
-    this.pool = swarm.pool && new PoolWorld(this, swarm.pool, { fleet: this.fleet, plant });
+    this.keys = swarm.keys && new KeyWorld(this, swarm.keys, this.fleet);
+    this.pool = this.#newPool();
     this.home.onPushed = (message, queue) => this.#pushed(message, queue, true);
     if (this.broker !== this.home) this.broker.onPushed = (message, queue) => this.#pushed(message, queue, false);
+  }
+
+  #newPool(): PoolWorld | undefined {
+    const { swarm, fleet, keys, options } = this;
+    const plant = options.reader ?? ((read) => read);
+    return swarm.pool && new PoolWorld(this, swarm.pool, { fleet, plant, keys: keys?.judge });
   }
 
   get cases(): readonly WorkflowCase[] {
@@ -159,18 +168,8 @@ export class World implements Surroundings {
 
   /** Runs to the end of everything, and judges. Throws the `Violation` that was found. */
   async run(): Promise<void> {
-    const { faultsEndMs, isElsewhere } = this.swarm;
-    createSecret(this.api, isElsewhere);
-    for (let i = 0; i < this.swarm.operators; i += 1) this.addOperator(`operator-${'abc'[i] ?? i}`);
-    this.leadership.begin();
-    this.fleet.start();
-    this.user.begin(this.options.canvases);
-    this.client?.begin(this.fleet);
-    this.pool?.begin(connection.name);
-    this.disasters.plan();
-    if (this.faults.strengthOf('BrokerAway') > 0) new BoundsJudge(this).begin();
-    if (this.swarm.reports === true) new ReportingTasks(this).begin();
-    await this.timeline.run(() => this.user.isDone && this.#isOver(), faultsEndMs);
+    this.#begin();
+    await this.timeline.run(() => this.user.isDone && this.#isOver(), this.swarm.faultsEndMs);
     this.#calm();
     const { settlesInMs } = this.leadership;
     if (settlesInMs > 0) await this.timeline.run(() => false, this.timeline.nowMs + settlesInMs);
@@ -178,8 +177,23 @@ export class World implements Surroundings {
     await this.timeline.run(() => this.user.isDone && this.#isOver() && this.#isCleaned(), untilMs);
     await this.#judge();
     await this.#settle();
+    await this.keys?.judgeEnd();
     // Whatever throws ends the world before this line.
     this.oracle.findings.checked.add('P13');
+  }
+
+  #begin(): void {
+    createSecret(this.api, this.swarm.isElsewhere);
+    for (let i = 0; i < this.swarm.operators; i += 1) this.addOperator(`operator-${'abc'[i] ?? i}`);
+    this.leadership.begin();
+    this.fleet.start();
+    this.user.begin(this.options.canvases);
+    this.client?.begin(this.fleet);
+    this.pool?.begin(connection.name);
+    this.keys?.begin();
+    this.disasters.plan();
+    if (this.faults.strengthOf('BrokerAway') > 0) new BoundsJudge(this).begin();
+    if (this.swarm.reports === true) new ReportingTasks(this).begin();
   }
 
   addOperator(name: string): SimulatedOperator {
@@ -273,15 +287,19 @@ export class World implements Surroundings {
   #pushed(message: string, queue: string, byScript: boolean): void {
     if (this.client === undefined) this.oracle.sent(message, queue, byScript);
     else this.oracle.check(() => this.client?.judge.pushed(message));
-    const alive = this.fleet.capacityOf(queue) ?? 0;
-    const known = this.pool?.knowledgeOf(queue) ?? { slots: { least: alive, most: alive }, handedBack: 0 };
+    const known = this.#knowledgeOf(queue);
     const runs = this.swarm.sent?.canvases ?? this.cases.length;
-    this.oracle.waiting(queue, this.broker.data.broker.count(queue), {
-      ...known,
-      runs,
+    const { plain, parked } = this.keys?.judge.besideWindow(message) ?? { plain: 0, parked: 0 };
+    this.oracle.waiting(queue, this.broker.data.broker.count(queue) - plain, {
+      ...{ ...known, runs, parked },
       retrying: this.client?.judge.small.retrying ?? 0,
     });
     this.fleet.pushed(message, queue);
+  }
+
+  #knowledgeOf(queue: string): ReturnType<PoolWorld['knowledgeOf']> {
+    const alive = this.fleet.capacityOf(queue) ?? 0;
+    return this.pool?.knowledgeOf(queue) ?? { slots: { least: alive, most: alive }, handedBack: 0 };
   }
 
   /** No more faults: everything that was broken comes back. */
@@ -294,6 +312,7 @@ export class World implements Surroundings {
   }
 
   #isOver(): boolean {
+    if (this.keys?.isOver === false) return false;
     return (
       this.client?.judge.isOver ?? this.cases.every(({ isDeleted, finished }) => isDeleted || finished !== undefined)
     );

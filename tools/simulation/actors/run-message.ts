@@ -21,10 +21,15 @@ export interface Called extends Omit<Execution, 'succeeded' | 'text'> {
   readonly retries: number;
   /** It did not end within its time limit. */
   readonly isTooLong: boolean;
-  /** The exception with which it is given up, without having run. */
-  readonly poison?: string;
+  /** How it ends without having run: it is given up, or was merged. */
+  readonly given?: BodyEnd;
   /** The queue's message named it so: `<uid>/<step>/<member>`. */
   readonly key: string;
+}
+
+/** A call of a Celery client that belongs to no run. */
+export interface PlainCall extends Pick<Called, 'retries' | 'given'> {
+  readonly id: string;
 }
 
 /** What a worker stores of a message in the end. */
@@ -59,7 +64,7 @@ export function revoked(id: string, why: 'revoked' | 'expired'): Performed {
   return { id, status: 'REVOKED', text };
 }
 
-const statuses = { Succeeds: 'SUCCESS', Fails: 'FAILURE', Retries: 'RETRY' } as const;
+export const statuses = { Succeeds: 'SUCCESS', Fails: 'FAILURE', Retries: 'RETRY' } as const;
 
 /** As an unmodified worker does: the errback gets the failed task's request; a ChordError says that it was called. */
 function runCarrier(message: TaskMessage, { execute, storedText, hasFailed }: Running): Performed {

@@ -1,26 +1,29 @@
+import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
+import type { TaskMessage } from '#core/celery/task-message.ts';
 import { isCleared } from '#core/celery/suspicion.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
-import { claimMessages } from '#io/brokers/memory/memory-claim.ts';
 import { messageId, messagePriority } from '#io/brokers/message-text.ts';
 import { Actor } from '../kernel/actor.ts';
 import { Link } from '../kernel/link.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { Violation } from '../oracle/violation.ts';
 import { failures } from '../servers/redis-ports.ts';
-import { revoked, runMessage, type BodyEnd, type Called, type Performed } from './run-message.ts';
+import { revoked, runMessage, statuses, type BodyEnd, type Called, type Performed } from './run-message.ts';
 import { withValues } from './with-values.ts';
 import { Intake } from './intake.ts';
 import type { WorkerSettings, WorkerSurroundings } from './worker-surroundings.ts';
-import { calledAgain, type TakenUp } from './worker-judgement.ts';
+import { calledAgain, reportOf, type Report, type TakenUp } from './worker-judgement.ts';
 
 /** An idle worker is woken by a bell, and looks by itself so often: not everything rings. */
 const idleMs = 2_000;
 const limitedMs = 200;
+/** A worker tries so long to report the end of a survivor. Then it stores the result anyway. */
+const reportsAgainMs = [100, 500, 1_500, 0];
 
 /** One worker process: claims, runs, stores, acknowledges — and dies between any two of them. */
 export class SimulatedWorker {
@@ -42,6 +45,8 @@ export class SimulatedWorker {
   readonly #ended = new Set<string>();
   /** What runs and how to stop it, by tag: one message may be there twice. */
   readonly #running = new Map<string, { readonly id: string; readonly interrupt: () => void }>();
+  /** Tags of those whose task has still to run to its end. */
+  readonly workingTags = new Set<string>();
   /** Tags of what it will never finish. */
   readonly #hung = new Set<string>();
   readonly #intake: Intake;
@@ -182,6 +187,7 @@ export class SimulatedWorker {
   async #leave(): Promise<void> {
     const left = [...this.#inHand.values()].filter(({ tag }) => !this.#running.has(tag));
     const isClean = this.#running.size === 0;
+    this.workingTags.clear();
     const handBack = (): void => {
       for (const each of left) this.#around.broker.change(({ broker }) => broker.handBack(each));
       if (!isClean) this.#around.broker.change(({ broker }) => void broker.retire(this.settings.podUid, 'Stopped'));
@@ -214,12 +220,14 @@ export class SimulatedWorker {
     looks();
     const incarnation = `${podUid}.${this.#n}`;
     const claim = { incarnation, queues, most: prefetch, atWork: 0, firstTag: this.#claimed };
-    const deliveries = redis.change(({ broker }) => claimMessages(broker, claim));
+    const deliveries = redis.change(({ broker }) => broker.claim(claim));
     this.#claimed += deliveries.length;
     for (const taken of deliveries) {
       this.#inHand.set(taken.tag, taken);
+      this.workingTags.add(taken.tag);
       this.#around.claimed(taken);
     }
+    this.#around.keys?.witness.claimed(deliveries);
     return deliveries;
   }
 
@@ -241,23 +249,49 @@ export class SimulatedWorker {
   }
 
   async #work(delivery: Delivery): Promise<void> {
-    const { faults, timeline, begins } = this.#around;
+    const { faults, begins } = this.#around;
     const taken = await this.#intake.takeUp(delivery);
     if (taken === undefined) return;
-    const { message, poison } = taken;
+    const { message, given } = taken;
     begins(delivery.text, taken);
     if (this.#diesHere('WorkerDiesBeforeTask')) return this.#never();
-    if (this.settings.tellsStart && poison === undefined)
+    if (this.settings.tellsStart && given === undefined)
       await this.#store({ id: message.id, status: 'STARTED', text: 'null' });
     if (faults.strike('WorkerThoughtDead', this.actor.name) !== undefined) this.#around.thoughtDead(this);
     const result = await this.#performed(taken, delivery.tag);
+    const report = reportOf(message, result);
+    this.#noteEnd(delivery.tag, report);
+    if (report !== undefined) await this.#report(message.id, report);
+    await this.#settle(delivery, message, result);
+  }
+
+  #noteEnd(tag: string, report: Report | undefined): void {
+    this.workingTags.delete(tag);
+    this.#around.keys?.witness.performed(tag, report?.outcome);
+  }
+
+  async #settle(delivery: Delivery, message: TaskMessage, result: Performed): Promise<void> {
+    const { timeline } = this.#around;
     if (this.#diesHere('WorkerDiesBeforeResult')) return this.#never();
-    await this.#store(result, stepIdOf(message));
+    await this.#store(result, stepIdOf(message), delivery.tag);
     const again = result.status === 'RETRY' ? calledAgain(message, epochMs + timeline.nowMs) : [];
     if (again.length > 0) await this.#untilDone('publish again', () => this.#publish(again));
     if (this.#diesHere('WorkerDiesBeforeAck')) return this.#never();
     this.#ended.add(delivery.tag);
     await this.#untilDone('acknowledge', () => this.#release(delivery, isCleared(again)));
+  }
+
+  async #report(id: string, { header, outcome }: Report): Promise<void> {
+    if (this.#diesHere('WorkerDiesBeforeResult')) return this.#never();
+    const tell = (): void => this.#around.broker.change(({ broker }) => broker.endSurvivor(header, id, outcome));
+    for (const waitMs of reportsAgainMs) {
+      try {
+        await this.#toBroker.call('end survivor', tell);
+        return;
+      } catch {
+        await this.#rest(waitMs, 'again');
+      }
+    }
   }
 
   #passOn(delivery: Delivery, text: string): void {
@@ -279,8 +313,8 @@ export class SimulatedWorker {
 
   /** What became of the task; one that is revoked or has expired never runs, or ends without having done anything. */
   async #performed(taken: TakenUp, tag: string): Promise<Performed> {
-    if (taken.poison !== undefined) return this.#run(taken, false);
     const { id, expires, timelimit } = taken.message;
+    if (taken.given !== undefined) return this.#run(taken, false);
     if (expires !== null && epochMs + this.#around.timeline.nowMs > Date.parse(expires)) return revoked(id, 'expired');
     const { isTooLong, endsAfterMs } = this.#timeOf({ id, tag }, (timelimit[0] ?? Infinity) * 1_000);
     const isRevoked = this.#revoked.has(id) || (await this.#isInterrupted({ id, tag }, endsAfterMs));
@@ -343,10 +377,14 @@ export class SimulatedWorker {
     return slow === undefined ? usual : faults.size(slow, 500, 20_000);
   }
 
-  #run({ message, poison }: TakenUp, isTooLong: boolean): Performed {
-    const { execute, hasFailed, results } = this.#around;
-    const storedText = (id: string): string => results.data.results.texts.get(id) ?? '';
-    const call = (called: Called): BodyEnd => execute(poison === undefined ? called : { ...called, poison });
+  #run({ message, given: end }: TakenUp, isTooLong: boolean): Performed {
+    const { execute, hasFailed, results, keys } = this.#around;
+    const { id, retries } = message;
+    const given = defined({ given: end });
+    const plain = decodeTaskId(id) === undefined ? keys?.execute({ id, retries, ...given }) : undefined;
+    if (plain !== undefined) return { id, status: statuses[plain.end], text: plain.text };
+    const storedText = (of: string): string => results.data.results.texts.get(of) ?? '';
+    const call = (called: Called): BodyEnd => execute({ ...called, ...given });
     try {
       return runMessage(message, isTooLong, { execute: call, storedText, hasFailed });
     } catch (error) {
@@ -356,14 +394,17 @@ export class SimulatedWorker {
     }
   }
 
-  async #store({ id, status, text, isReference }: Performed, stepId = id): Promise<void> {
+  async #store({ id, status, text, isReference }: Performed, stepId = id, tag?: string): Promise<void> {
     const dateDone = '2026-01-01T00:00:00+00:00';
     const traceback = status === 'FAILURE' ? 'tb\n' : null;
     // Our workers store the result of a task with a given id under the engine's id too.
     const ids = this.settings.isCelery || stepId === id || decodeTaskId(id) !== undefined ? [id] : [id, stepId];
     const meta = { status, resultText: text as JsonText, traceback, dateDone, isReference };
     const writes = ids.map((each) => ({ id: each, text: encodeResultMeta({ id: each, ...meta }) }));
-    await this.#untilDone('store result', () => this.#around.results.change(({ results }) => results.store(writes)));
+    await this.#untilDone('store result', () => {
+      if (tag !== undefined) this.#around.keys?.witness.storing(tag);
+      return this.#around.results.change(({ results }) => results.store(writes));
+    });
   }
 
   /** As workers do: whatever the broker says, again, until it is done. */

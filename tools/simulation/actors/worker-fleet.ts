@@ -16,7 +16,7 @@ import { judgeRefusal } from '../oracle/refusal-judge.ts';
 import type { Execution } from '../oracle/workflow-case.ts';
 import type { BodyEnd, Called } from './run-message.ts';
 import { SimulatedWorker } from './simulated-worker.ts';
-import type { WorkerSettings } from './worker-surroundings.ts';
+import type { KeySurroundings, WorkerSettings } from './worker-surroundings.ts';
 
 type AttemptPlace = Pick<Execution, 'round' | 'step' | 'member' | 'attempt'>;
 
@@ -40,6 +40,8 @@ type WorkerPlace = Pick<WorkerSettings, 'podUid' | 'queues' | 'slots' | 'prefetc
 export class WorkerFleet {
   /** Runs the tasks in a world whose canvases come from a Celery client. */
   executeSent: ((called: Called) => BodyEnd) | undefined;
+  /** Set in a world with rules by key. */
+  keys: KeySurroundings | undefined;
   readonly #world: Surroundings;
   readonly #chance: Chance;
   readonly #actor = new Actor('cluster');
@@ -59,6 +61,11 @@ export class WorkerFleet {
     this.#deaths = new DeathJudge(world);
   }
 
+  /** The tags of the tasks that living workers have, and have not run to their end. */
+  get workingTags(): ReadonlySet<string> {
+    return new Set(this.#workers.flatMap(({ workingTags }) => [...workingTags]));
+  }
+
   start(): void {
     const { pool, workers, escalation } = this.#world.swarm;
     if (pool !== undefined) return;
@@ -74,7 +81,7 @@ export class WorkerFleet {
     if (vanishes !== undefined) {
       const ids = new Set([messageId(message) ?? '']);
       timeline.in(faults.duration(vanishes, 0, 1_000), broker.actor, 'a message vanishes', () => {
-        broker.change(({ broker: queues }) => void queues.withdraw(queue, ids));
+        broker.change(({ broker: queues }) => queues.vanish(queue, ids));
       });
     }
     const repeated = faults.strike('MessageRepeated', 'queue');
@@ -159,14 +166,15 @@ export class WorkerFleet {
         ...{ timeline, faults, broker, results: home, values, latencyMs: swarm.latencyMs },
         chance: this.#chance.split(`${podUid}/${(this.#started += 1)}`),
         witness: undefined,
+        keys: this.keys,
         looks: () => this.#world.oracle.onLook(),
         claimed: (delivery) => this.#world.oracle.claimed(delivery),
         execute: (called) => this.#executeAny(called),
         hasFailed: (id) => this.#hasFailed(id),
         isGreedy: (id) => this.#isGreedy(id),
-        begins: (text, { message, poison, isRefused = false }) => {
+        begins: (text, { message, given, isMerged = false, isRefused = false }) => {
           judgeRefusal(this.#world, message.task, isRefused);
-          if (!isRefused) this.#deaths.judge(text, poison !== undefined);
+          if (!isRefused && !isMerged) this.#deaths.judge(text, given !== undefined);
         },
         broken: (violation) => this.#world.oracle.fail(violation),
         died: (dead) => {
@@ -212,7 +220,7 @@ export class WorkerFleet {
     const { faults } = this.#world;
     if (faults.strengthOf('TaskGreedy') === 0) return false;
     const { run48, step, member } = decodeTaskId(id) ?? {};
-    const place = `${run48}.${step}.${member}`;
+    const place = run48 === undefined && this.keys !== undefined ? id : `${run48}.${step}.${member}`;
     const known = this.#greedy.get(place);
     const isGreedy = known ?? faults.strike('TaskGreedy', place) !== undefined;
     this.#greedy.set(place, isGreedy);
@@ -237,16 +245,13 @@ export class WorkerFleet {
     return end;
   }
 
-  #execute({ run48, key, retries, isTooLong, poison, ...called }: Called): BodyEnd {
+  #execute({ run48, key, retries, isTooLong, given, ...called }: Called): BodyEnd {
     const { oracle, timeline } = this.#world;
     const uid = key.slice(0, key.indexOf('/'));
     const workflow = oracle.cases.find((each) => each.uid === uid);
     const task = workflow?.tasks.get(called.task);
     if (workflow === undefined || task === undefined) throw new Error(`nobody wrote a task ${called.task}`);
-    const { end, text } =
-      poison === undefined
-        ? this.#endOf(task, { ...called, retries, isTooLong })
-        : ({ end: 'Fails', text: poison } as const);
+    const { end, text } = given ?? this.#endOf(task, { ...called, retries, isTooLong });
     workflow.executions.push({ ...called, succeeded: end === 'Succeeds', text: end === 'Retries' ? '' : text });
     timeline.tell('task', () => `${called.task} of ${workflow.key} ${end.toLowerCase()} (${run48})`);
     return { end, text };

@@ -1,4 +1,8 @@
 import { defined } from '#core/base/defined.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import { uniqueHeader } from '#core/celery/merged-call.ts';
+import { decodeString } from '#core/celery/signature.ts';
+import { encodeMergedOutcome } from '#core/execution/merged-outcome.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { markUnknown } from '#core/celery/unknown-since.ts';
@@ -6,14 +10,16 @@ import type { TaskMessage } from '#core/celery/task-message.ts';
 import { settle, raisedBy } from '#core/execution/settle.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { receive, type Received, type Surroundings } from '#worker/runtime/receive.ts';
+import type { BodyEnd, Performed } from './run-message.ts';
 
 /** A message as a worker takes it up. */
 export interface TakenUp {
   readonly message: TaskMessage;
-  /** The exception with which it is given up without being run: too many workers died of it, or nobody knows its task. */
-  readonly poison?: string;
+  /** How it ends without being run: it was merged, too many workers died of it, or nobody knows its task. */
+  readonly given?: BodyEnd;
   /** It is given up since nobody knows its task. */
   readonly isRefused?: boolean;
+  readonly isMerged?: boolean;
 }
 
 /** What becomes of a message that a worker does not take up. */
@@ -49,10 +55,31 @@ export function takeUp(delivery: Delivery, { isCelery, nowMs, knows, placeOf }: 
 function begun(received: Exclude<Received, { todo: 'Bury' }>, nowMs: number): TakenUp {
   const { message } = received;
   if (received.todo !== 'End') return { message };
+  if (received.mergedInto !== undefined) return { message, given: endOf(received, nowMs), isMerged: true };
   const isRefused = received.outcome.kind === 'NotRegistered';
   if (!isRefused && received.outcome.kind !== 'Poisonous') return { message };
   const { ended } = settle(message, received.outcome, contextAt(nowMs));
-  return ended === undefined ? { message } : { message, poison: ended.resultText, isRefused };
+  return ended === undefined ? { message } : { message, given: { end: 'Fails', text: ended.resultText }, isRefused };
+}
+
+function endOf({ message, outcome }: Received & { todo: 'End' }, nowMs: number): BodyEnd {
+  if (outcome.kind === 'Succeeded') return { end: 'Succeeds', text: outcome.resultText };
+  if (outcome.kind !== 'Failed') throw new Error(`no simulated survivor ends as ${outcome.kind}`);
+  return { end: 'Fails', text: settle(message, outcome, contextAt(nowMs)).ended?.resultText ?? '' };
+}
+
+/** What a worker tells the lines before it stores a result. */
+export interface Report {
+  readonly header: string;
+  readonly outcome: string | undefined;
+}
+
+/** Undefined unless the task is a survivor that has ended for good. */
+export function reportOf({ id, headers }: TaskMessage, { status, text }: Performed): Report | undefined {
+  const header = decodeString(headers.get(uniqueHeader));
+  if (header === undefined || status === 'RETRY') return undefined;
+  if (status !== 'SUCCESS' && status !== 'FAILURE') return { header, outcome: undefined };
+  return { header, outcome: encodeMergedOutcome({ into: id, status, resultText: text as JsonText, traceback: null }) };
 }
 
 /** The message with which a task asks to be called again at once. */

@@ -6,7 +6,7 @@ import type { Timeline } from '../kernel/timeline.ts';
 import type { Violation } from '../oracle/violation.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import type { FakeValues } from '../servers/fake-values.ts';
-import type { BodyEnd, Called } from './run-message.ts';
+import type { BodyEnd, Called, PlainCall } from './run-message.ts';
 import type { TakenUp } from './worker-judgement.ts';
 
 export interface WorkerSettings {
@@ -30,6 +30,22 @@ export interface WorkerSettings {
   readonly isOld?: boolean;
 }
 
+/** Sees what workers do with the messages of a queue that may have rules by key. */
+export interface KeyWitness {
+  /** All that one call has taken, in its order. */
+  claimed(deliveries: readonly Delivery[]): void;
+  /** A task has run. `outcome` is what its worker has for merged calls. */
+  performed(tag: string, outcome: string | undefined): void;
+  /** Its result is stored now. */
+  storing(tag: string): void;
+}
+
+export interface KeySurroundings {
+  readonly witness: KeyWitness;
+  /** The body of a task that no run has sent. */
+  readonly execute: (call: PlainCall) => BodyEnd;
+}
+
 /** `Worker`: the process as its owner is told of it. */
 export interface WorkerSurroundings<Worker> {
   readonly timeline: Timeline;
@@ -42,6 +58,8 @@ export interface WorkerSurroundings<Worker> {
   readonly witness: LinkOptions['witness'];
   /** The body of a task runs; says how it ends. */
   readonly execute: (called: Called) => BodyEnd;
+  /** Undefined in a world without rules by key. */
+  readonly keys: KeySurroundings | undefined;
   readonly hasFailed: (id: string) => boolean;
   /** It takes more memory than its container has, whenever it runs. */
   readonly isGreedy: (id: string) => boolean;

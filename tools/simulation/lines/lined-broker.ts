@@ -1,9 +1,11 @@
 import { queueKeys } from '#core/celery/queue-key.ts';
+import type { LinesDepth } from '#io/brokers/broker-depths.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { claimMessages, type ClaimRequest } from '#io/brokers/memory/memory-claim.ts';
 import { MemoryLines } from './memory-lines.ts';
+import { noKey } from './read-message.ts';
 
 /** The product's broker in memory, with the lines that Redis has for queues with `perKey` or `unique`. */
 export class LinedBroker extends MemoryBroker {
@@ -36,6 +38,18 @@ export class LinedBroker extends MemoryBroker {
   override async withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     const parked = [...ids].filter((id) => this.lines.get(queue)?.remove(id) !== undefined);
     return new Set([...(await super.withdraw(queue, ids)), ...parked]);
+  }
+
+  /** The lines as a reading of the depths reports them. */
+  depths(soonMs: number): ReadonlyMap<string, LinesDepth> {
+    return new Map(
+      [...this.lines].map(([queue, lines]) => {
+        const { parked, startable, merged } = lines.reading(soonMs);
+        const hasMerged = lines.calls.ended.size > 0 && this.traffic.rulesOf(queue)?.isPaused !== true;
+        const ofKeys = { fullKeys: lines.turns.fullKeys, keyless: lines.turns.lineOf(noKey).length };
+        return [queue, { parked, startable, merged, hasMerged, unsorted: super.count(queue), ...ofKeys }];
+      }),
+    );
   }
 
   /** Undefined if the queue has no rules by key. Its parked messages are in its lists again then. */

@@ -42,6 +42,10 @@ export class MemoryCalls {
     [this.#around, this.#turns] = [around, turns];
   }
 
+  get isEmpty(): boolean {
+    return this.#groups.size === 0;
+  }
+
   get nextAtMs(): number {
     return Math.min(...this.#timers.values());
   }

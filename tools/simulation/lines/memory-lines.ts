@@ -42,12 +42,17 @@ export class MemoryLines {
     this.calls = new MemoryCalls(options, this.turns);
   }
 
+  /** Whether it keeps no message, no place and no unique call. */
+  get isEmpty(): boolean {
+    return this.entries.size === 0 && this.turns.isEmpty && this.calls.isEmpty;
+  }
+
   /** Sorts the lists, frees places and ends waits. Without rules by key it returns all messages to their lists. */
   tend(worker?: string): void {
     const { queue, list } = this.#options;
     const rules = this.#options.rules();
     const sorting = rules === undefined ? '' : JSON.stringify([rules.key, rules.unique]);
-    if (sorting !== this.#sorting) this.#returnAll();
+    if (sorting !== this.#sorting) this.returnAll();
     this.#sorting = sorting;
     if (rules === undefined) return;
     for (const rank of prioritySteps) {
@@ -135,7 +140,7 @@ export class MemoryLines {
     return withHeader(entry.text.replace(/"expires":\s*"[^"]*"/, '"expires":null'), mergedHeader, outcome);
   }
 
-  #returnAll(): void {
+  returnAll(): void {
     const { list } = this.#options;
     for (const [entry, outcome] of this.calls.ended) list(entry.list).push(this.#removeMerged(entry, outcome));
     for (const [mark] of inOrder([...this.entries].map(([each, { score }]) => [each, score])).toReversed())

@@ -45,6 +45,10 @@ export class MemoryTurns {
     this.#around = around;
   }
 
+  get isEmpty(): boolean {
+    return this.#lines.size + this.#places.size + this.#taken.size + this.#full.size === 0;
+  }
+
   get fullKeys(): number {
     return this.#full.size;
   }

@@ -15,6 +15,9 @@ export const apiRecoveryMs = 60_000;
 export const hindering =
   /^(Operator|TwoLeaders|Api|Watch|Secret|Redis|Broker|RunLost|ValuesLost|OutboxLost|RequestLost|AnswerLost|Slow)/;
 
+/** Faults in which a Redis loses data. */
+export const losing = /^Redis(TailLost|Failover|Wiped)/;
+
 export const anyFault = /./;
 
 /** The times in which faults are an excuse: each while it acts, and until the operator must have recovered. All in virtual time. */

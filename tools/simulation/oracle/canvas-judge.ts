@@ -101,7 +101,7 @@ export class CanvasJudge {
   }
 
   /** The body of a task runs. */
-  execute({ task: name, args, poison, retries }: Called): BodyEnd {
+  execute({ task: name, args, given, retries }: Called): BodyEnd {
     const sent = this.#caseOf(name);
     const task = sent.canvas.tasks.find((each) => each.task === name)!;
     const isRight = compact(args.join()) === task.args.join();
@@ -110,7 +110,7 @@ export class CanvasJudge {
       isRight,
       () => `${name} is called with ${args.join()} and should with ${task.args.join()}`,
     );
-    if (poison !== undefined) return { end: 'Fails', text: poison };
+    if (given !== undefined) return given;
     if (retries < task.retries) return { end: 'Retries', text: retryText };
     if (name === sent.fate.failing && !sent.asked.has('Retry'))
       return { end: 'Fails', text: `{"exc_type": "ValueError", "exc_message": ["${name}"], "exc_module": "builtins"}` };

@@ -2,14 +2,14 @@ import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { rulesText } from '#core/traffic/traffic-rules.ts';
 import type { QueueLimits } from '../pools/queue-limits.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { anyFault } from './aftermath.ts';
+import { anyFault, losing } from './aftermath.ts';
 
 /** Workers know new limits within this time, unless something fails. */
-const knownWithinMs = 2_000;
+export const knownWithinMs = 2_000;
 /** Tasks that were not taken in time may begin together, as many as belong to this time. */
-const togetherMs = 100;
+export const togetherMs = 100;
 /** Pods are started for tasks that may begin so soon. */
-const soonMs = 10_000;
+export const soonMs = 10_000;
 
 interface Limits {
   readonly paused: boolean;
@@ -20,6 +20,7 @@ interface Limits {
 
 interface Change {
   readonly atMs: number;
+  readonly spec: QueueLimits;
   readonly limits: Limits;
   /** As workers read them. */
   readonly text: string | undefined;
@@ -32,7 +33,7 @@ const unitMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600
 export class LimitJudge {
   readonly #world: Surroundings;
   readonly #queue: string;
-  #changes: Change[] = [{ atMs: -Infinity, limits: unlimited, text: undefined }];
+  #changes: Change[] = [{ atMs: -Infinity, spec: {}, limits: unlimited, text: undefined }];
   /** Tasks that began sooner than the rate has them begin, and when that was last counted. */
   #ahead = 0;
   #countedAtMs = -Infinity;
@@ -50,7 +51,7 @@ export class LimitJudge {
     const rules = trafficRulesOf(spec);
     const text = rules && rulesText(rules);
     if (this.#changes.at(-1)?.text === text) return;
-    this.#changes.push({ atMs: this.#world.timeline.nowMs, limits: limitsOf(spec), text });
+    this.#changes.push({ atMs: this.#world.timeline.nowMs, spec, limits: limitsOf(spec), text });
   }
 
   /** Workers have just taken a message of the queue. */
@@ -63,13 +64,16 @@ export class LimitJudge {
     // After a failure operators may hear of new limits late.
     const limits = this.#limitsSince(this.#world.timeline.nowMs - knownWithinMs, this.#isStored);
     const older = this.#limitsOfLate(this.#isStored);
-    const atWorkers = broker.data.broker.heldUnder('').filter(({ queue }) => queue === this.#queue).length;
+    const atWorkers = broker.data.broker.countHeld(this.#queue);
     const mayTake = ({ paused, maxInFlight }: Limits): boolean => !paused && atWorkers <= maxInFlight;
     if (!limits.includes(unlimited)) {
       const why = (): string =>
         `a task was taken from ${this.#queue}, and ${atWorkers} are at workers, under ${JSON.stringify(limits)}`;
       const isKept = limits.some(mayTake);
-      oracle.hold('P27', isKept, why, { LateAfterFault: older.length > limits.length && older.some(mayTake) });
+      oracle.hold('P27', isKept, why, {
+        LateAfterFault: older.length > limits.length && older.some(mayTake),
+        RulesForgotten: this.mayBeForgotten,
+      });
       oracle.coverage.add('Limited queue', 'Taken from');
     }
     this.#judgeRate(leastEveryMs(limits), leastEveryMs(older));
@@ -88,6 +92,31 @@ export class LimitJudge {
   /** Workers read the limits that the TaskQueue has. */
   get isSettled(): boolean {
     return this.#isStored;
+  }
+
+  /** The version of the TaskQueue that workers read. */
+  get storedSpec(): QueueLimits | undefined {
+    return this.#changes.findLast(({ text }) => text === this.#stored)?.spec;
+  }
+
+  /** Redis has lost the rules, and clients have sent tasks before the operator could store them again. */
+  get mayBeForgotten(): boolean {
+    const { oracle, swarm } = this.#world;
+    const hasLost = swarm.keys !== undefined && oracle.brokerLosses > 0 && !this.#isStored;
+    return hasLost && oracle.aftermath.touches(losing, oracle.aftermath.heardUpToMs(anyFault, 0));
+  }
+
+  /** Whether workers read what the TaskQueue had at that time, or something newer. */
+  isStoredAsOf(atMs: number): boolean {
+    const then = this.#changes.findLastIndex((change) => change.atMs <= atMs);
+    return this.#changes.slice(then).some(({ text }) => text === this.#stored);
+  }
+
+  /** Whether some operator may take the queue to have rules by key. */
+  get mayHaveKeys(): boolean {
+    const sinceMs = this.#world.oracle.aftermath.heardUpToMs(anyFault, knownWithinMs + soonMs);
+    const then = this.#changes.findLastIndex((change) => change.atMs <= sinceMs);
+    return this.#changes.slice(then).some(({ spec }) => (spec.perKey ?? spec.unique) !== undefined);
   }
 
   get #isStored(): boolean {
@@ -112,6 +141,7 @@ export class LimitJudge {
   #judgeRate(newestMs: number, everyMs: number): void {
     const { timeline, oracle } = this.#world;
     oracle.findings.excuses('P27', { LateAfterFault: everyMs < newestMs });
+    if (everyMs > 0 && oracle.findings.excuses('P27', { RulesForgotten: this.mayBeForgotten })) return;
     // Redis may have forgotten when the next task may begin.
     if (everyMs === 0 || oracle.findings.excuses('P27', { CountsForgotten: oracle.brokerLosses > this.#losses }))
       this.#ahead = 0;
@@ -140,7 +170,7 @@ function limitsOf({ paused = false, maxInFlight = Infinity, rateLimit }: QueueLi
   return { paused, maxInFlight, everyMs };
 }
 
-function everyMsOf(rateLimit: string): number {
+export function everyMsOf(rateLimit: string): number {
   const [count = '', unit = 's'] = rateLimit.split('/');
   return (unitMs[unit] ?? NaN) / Number(count);
 }

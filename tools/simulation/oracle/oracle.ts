@@ -1,5 +1,6 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
+import { mergedHeader } from '#core/celery/merged-call.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RestoreRequest } from '#core/workflow/recovery/restore.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
@@ -46,6 +47,14 @@ export interface OracleSurroundings {
   readonly hasResult: (id: string) => boolean;
   /** Of every connection. */
   readonly latencyMs: number;
+}
+
+/** Messages that may wait beside the window. */
+interface Beside {
+  /** Tasks of small runs that wait for a retry. */
+  readonly retrying: number;
+  /** Those that were sent while the queue had rules by key. */
+  readonly parked: number;
 }
 
 /** A queue may hold what its workers took in 100 ms; hearing that it is done takes a moment. */
@@ -181,11 +190,11 @@ export class Oracle implements StoreWitness {
 
   /** Told when a worker is about to take messages, and of each that it took. */
   onLook: () => void = () => undefined;
-  onClaimed: (podUid: string, queue: string) => void = () => undefined;
+  onClaimed: (podUid: string, queue: string, isMerged: boolean) => void = () => undefined;
 
   /** A worker took a message. When it did for the first time is noted, for a task may ask to be called again. */
   claimed({ text, queue, tag }: Delivery): void {
-    this.onClaimed(parseTag(tag)?.podUid ?? '', queue);
+    this.onClaimed(parseTag(tag)?.podUid ?? '', queue, text.includes(`"${mergedHeader}"`));
     const id = messageId(text) ?? '';
     const fields = decodeTaskId(id);
     this.#takenAtMs.get(queue)?.push(this.#surroundings.nowMs());
@@ -231,11 +240,11 @@ export class Oracle implements StoreWitness {
     this.hold('P6', afterMs <= 2 * latencyMs, why, { WithdrawnTooLate: this.aftermath.lasts(/^(?!BrokerAway)/) });
   }
 
-  /** So many messages wait in a queue, operators may know of so many slots for it, and not of so many hand-backs. So many tasks of small runs wait for a retry. */
+  /** So many messages wait in a queue, operators may know of so many slots for it, and not of so many hand-backs. */
   waiting(
     queue: string,
     count: number,
-    { slots, handedBack, runs, retrying }: Omit<WindowCircumstances, 'takenLately'> & { readonly retrying: number },
+    { slots, handedBack, runs, retrying, parked }: Omit<WindowCircumstances, 'takenLately'> & Beside,
   ): void {
     const { nowMs } = this.#surroundings;
     const sinceMs = nowMs() - paceMs;
@@ -245,6 +254,7 @@ export class Oracle implements StoreWitness {
     this.hold('P18', count <= most, () => `${count} messages wait in queue ${queue}, and ${most} may`, {
       HandedBack: count > most && count <= most + handedBack,
       RetriesComeBack: count > most && count <= most + retrying,
+      ParkedBesideWindow: count > most && count <= most + parked,
       // What is deleted takes up no room any more, and is taken back a moment later.
       DeletedMessages: this.cases.some(({ deletedAtMs }) => deletedAtMs > sinceMs),
       UnevenAfterFault: this.aftermath.lasts(anyFault),

@@ -32,6 +32,8 @@ interface Read {
   readonly busy: number;
   /** A worker had asked who knows some task. The pool whose image may know it gets a pod to answer. */
   readonly isAsked: boolean;
+  /** How many tasks their keys let be at workers soon. */
+  readonly mostByKey: number;
 }
 
 /** An object of which the judge reads parts. */
@@ -99,7 +101,7 @@ export class PoolJudge {
   }
 
   /** Depths were read wholly. */
-  read(by: Actor, reading: DepthReading): void {
+  read(by: Actor, reading: DepthReading, mostByKey = Infinity): void {
     const { leases } = reading;
     const atMs = this.#nowMs;
     this.#reads = this.#reads.filter((each) => each.atMs > atMs - freshMs);
@@ -116,6 +118,7 @@ export class PoolJudge {
       queues: new Map(queues),
       slots: leases.reduce((sum, lease) => sum + lease.slots, 0),
       busy: leases.reduce((sum, lease) => sum + lease.busy, 0),
+      mostByKey,
       isAsked: (reading.unknown ?? []).length > 0,
     });
   }
@@ -293,7 +296,9 @@ export class PoolJudge {
         .map(([name, queue]) => this.#limits.get(name)!.mostSoon({ all: allOf(queue), inFlight: queue.inFlight ?? 0 }))
         .reduce((sum, each) => sum + each, 0),
     );
-    const most = Math.max(this.#latestBounds.minReplicas, Math.ceil(Math.max(...tasks) / (concurrency * tasksPerSlot)));
+    const byKey = Math.max(...this.#readsOfLate.map(({ mostByKey }) => mostByKey));
+    const slots = Math.min(Math.max(...tasks) / tasksPerSlot, byKey);
+    const most = Math.max(this.#latestBounds.minReplicas, Math.ceil(slots / concurrency));
     const why = (): string =>
       `the number of pods went from ${was} to ${is}, and ${most} suffice for all that may begin soon`;
     this.#hold('P28', is <= Math.max(was, most) + this.#podsAhead, why, {

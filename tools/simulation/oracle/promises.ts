@@ -43,11 +43,18 @@ export const leastChecked = {
   P37: 4,
   P38: 1.9,
   P39: 25,
+  P40: 0.9,
+  P41: 0.9,
+  P42: 0.3,
+  P43: 0.9,
 } as const;
 
 export type PromiseName = keyof typeof leastChecked;
 
 export const promiseNames = Object.keys(leastChecked) as readonly PromiseName[];
+
+/** The promises about `perKey` and `unique`. */
+export const keyPromises: ReadonlySet<PromiseName> = new Set(['P40', 'P41', 'P42', 'P43']);
 
 /** The promises about canvases that a Celery client sends. */
 export const canvasPromises: ReadonlySet<PromiseName> = new Set(['P34', 'P35', 'P36', 'P37']);

@@ -93,7 +93,7 @@ export class SimulatedCluster {
     const { concurrency: slots, canRest } = this.#options.swarm;
     return podUids.flatMap((podUid) => {
       const lease = this.#leaseOf(podUid);
-      return lease === undefined ? [] : [{ podUid, slots, busy: lease.busy, canRest }];
+      return lease === undefined ? [] : [{ podUid, slots, busy: lease.busy, canRest, knowsKeys: true }];
     });
   }
 

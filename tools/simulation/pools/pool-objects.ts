@@ -52,7 +52,9 @@ export function poolCreation(pool: PoolSwarm, name = poolName, preference = 0): 
 
 /** Replaces all limits of the usual queue, and leaves its weight as it is. */
 export function queueEdit(limits: QueueLimits): KubeRequest {
-  const spec = { paused: null, maxInFlight: null, rateLimit: null, ...limits };
+  const none = { maxInFlight: null, rateLimit: null };
+  const perKey = limits.perKey === undefined ? null : { ...none, ...limits.perKey };
+  const spec = { ...none, paused: null, unique: null, ...limits, perKey };
   return edit('taskQueues', usualQueue, spec);
 }
 

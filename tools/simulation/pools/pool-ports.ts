@@ -7,7 +7,16 @@ import type { FakeRedis } from '../servers/fake-redis.ts';
 /** What an operator that scales a pool does with its broker, beside reading depths. */
 export type PoolBroker = Pick<
   OperatorBroker,
-  'hasLease' | 'retire' | 'rest' | 'resume' | 'answerWhereKnown' | 'setRules' | 'heldIds' | 'takeBack' | 'keepEnds'
+  | 'hasLease'
+  | 'retire'
+  | 'rest'
+  | 'resume'
+  | 'answerWhereKnown'
+  | 'setRules'
+  | 'heldIds'
+  | 'takeBack'
+  | 'keepEnds'
+  | 'tendLines'
 >;
 
 /** What an operator needs that scales a pool. */

@@ -1,3 +1,4 @@
+import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import type { TakenMessages } from '#io/brokers/broker-depths.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';
@@ -11,6 +12,7 @@ import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
 import type { Link } from '../kernel/link.ts';
 import { KnownSlots, type SlotRange } from '../oracle/known-slots.ts';
+import type { KeyJudge } from '../oracle/key-judge.ts';
 import { LimitJudge } from '../oracle/limit-judge.ts';
 import { PoolJudge } from '../oracle/pool-judge.ts';
 import { PreferenceJudge } from '../oracle/preference-judge.ts';
@@ -50,6 +52,13 @@ interface DeploymentObject extends KubeObject {
 /** Wrong readers of depths, as planted bugs bring them. */
 export type ReaderPlant = (read: DepthReader) => DepthReader;
 
+interface PoolParts {
+  readonly fleet: WorkerFleet;
+  readonly plant: ReaderPlant;
+  /** Undefined in a world without rules by key. */
+  readonly keys: KeyJudge | undefined;
+}
+
 /** What a pool adds to a world: its objects, the cluster that makes pods of them, its author, and who judges it. */
 export class PoolWorld implements PoolPorts {
   readonly judge: PoolJudge;
@@ -70,9 +79,10 @@ export class PoolWorld implements PoolPorts {
   /** By queue. */
   readonly #limits: ReadonlyMap<string, LimitJudge>;
   readonly #weights: ReadonlyMap<string, number>;
+  readonly #keys: KeyJudge | undefined;
   #editsLeft: number;
 
-  constructor(world: Surroundings, swarm: PoolSwarm, { fleet, plant }: { fleet: WorkerFleet; plant: ReaderPlant }) {
+  constructor(world: Surroundings, swarm: PoolSwarm, { fleet, plant, keys }: PoolParts) {
     this.#world = world;
     this.#swarm = swarm;
     this.#chance = world.chance.split('pool');
@@ -81,6 +91,8 @@ export class PoolWorld implements PoolPorts {
     this.#editsLeft = swarm.edits;
     this.#weights = queuesOf(swarm);
     this.#limits = new Map([...this.#weights.keys()].map((queue) => [queue, new LimitJudge(world, queue)]));
+    this.#keys = keys;
+    if (keys !== undefined) keys.limits = this.#limits.get(usualQueue);
     this.judge = new PoolJudge(world, swarm, this.#limits);
     const options = { world, swarm, fleet, judge: this.judge };
     this.cluster = new SimulatedCluster(options);
@@ -98,8 +110,8 @@ export class PoolWorld implements PoolPorts {
     const { onChanged } = api;
     const weights = new WeightJudge(this.#world, this.#weights, () => this.#areLimitsKnown);
     oracle.onLook = () => weights.looks();
-    oracle.onClaimed = (podUid, queue) => {
-      this.#limits.get(queue)?.claimed();
+    oracle.onClaimed = (podUid, queue, isMerged) => {
+      if (!isMerged) this.#limits.get(queue)?.claimed();
       weights.claimed(queue);
       if (this.cluster.hasPod(podUid)) this.judge.claimed();
     };
@@ -228,6 +240,11 @@ export class PoolWorld implements PoolPorts {
       resume: (podUids) => toBroker.call('resume', () => broker.change(({ broker: queues }) => queues.resume(podUids))),
       setRules: (rules) =>
         toBroker.call('set rules', () => broker.change(({ broker: queues }) => queues.setRules(rules))),
+      tendLines: (queue) =>
+        toBroker.call('tend lines', () => {
+          const lines = broker.change(({ broker: queues }) => queues.tend(queue));
+          return { ...lines?.reading(SOON_MS), hasWorkLeft: false };
+        }),
       answerWhereKnown: (answers) =>
         toBroker.call('answer', () => broker.change(({ inquiries }) => inquiries.answer(answers))),
     };
@@ -237,18 +254,18 @@ export class PoolWorld implements PoolPorts {
     question: DepthQuestion,
     { client, toBroker, toHome }: { client: Actor; toBroker: Link; toHome: Link },
   ): Promise<DepthReading> {
-    const [depths, held] = await Promise.all([
+    const [{ mostByKey, ...depths }, held] = await Promise.all([
       toBroker.call('read depths', () => this.#depths(question, client)),
       question.held === undefined ? toHome.call('read the ledger', () => this.#ledger()) : question.held,
     ]);
     const reading = { ...depths, held: new Map(question.queues.map((queue) => [queue, held.get(queue) ?? 0])) };
-    this.judge.read(client, reading);
+    this.judge.read(client, reading, mostByKey?.(held.get(usualQueue) ?? 0));
     const told = reading.leases.reduce((sum, { slots }) => sum + slots, 0);
     this.#slots.noteTold(this.#world.timeline.nowMs, told);
     return reading;
   }
 
-  async #depths({ queues, podUids }: DepthQuestion, client: Actor): Promise<Omit<DepthReading, 'held'>> {
+  async #depths({ queues, podUids }: DepthQuestion, client: Actor) {
     const { faults, broker } = this.#world;
     if (faults.strike('DepthsRefused', client.name) !== undefined) throw new Error('OOM command not allowed');
     const isUnknown = faults.strike('TakenUnknown', client.name) !== undefined;
@@ -259,7 +276,9 @@ export class PoolWorld implements PoolPorts {
     const taken = takenOf(await books.heldTags());
     const unknown = broker.data.inquiries.asked;
     const rules = books.traffic.stored();
-    return { waiting, leases, resting, unknown, rules, ...(isUnknown ? {} : { taken }) };
+    const lines = books.depths(SOON_MS);
+    const ofKeys = { lines, linedQueues: new Set(lines.keys()), mostByKey: this.#keys?.mostSoon() };
+    return { waiting, leases, resting, unknown, rules, ...ofKeys, ...(isUnknown ? {} : { taken }) };
   }
 
   #ledger(): ReadonlyMap<string, number> {

@@ -1,7 +1,7 @@
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import type { Chance } from '../kernel/chance.ts';
 
-export type QueueLimits = Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight'>;
+export type QueueLimits = Pick<TaskQueueSpec, 'paused' | 'maxInFlight' | 'rateLimit' | 'weight' | 'perKey' | 'unique'>;
 
 /** What the author of a TaskQueue writes into it, and when; virtual time. */
 export interface LimitChange {

@@ -29,6 +29,8 @@ const shrinking: ReadonlySet<string> = new Set([
   'acknowledge',
   'clearOutbox',
   'resume',
+  'tend lines',
+  'end survivor',
   'remove canvas',
   'trim objectless',
 ]);

@@ -1,8 +1,13 @@
-import type { Delivery } from '#io/brokers/broker.ts';
-import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
+import type { Delivery, Publication } from '#io/brokers/broker.ts';
+import { epochMs } from '../kernel/timeline.ts';
+import { LinedBroker } from '../lines/lined-broker.ts';
 
-/** The product's broker in memory, which notes each message that goes back from a worker to its queue. */
-export class WatchedBroker extends MemoryBroker {
+/** The broker in memory, which notes each message that is sent, or goes back from a worker to its queue. */
+export class WatchedBroker extends LinedBroker {
+  /** In virtual time. */
+  readonly published: { readonly text: string; readonly atMs: number }[] = [];
+  /** How many times a fault has removed a message. */
+  vanished = 0;
   readonly #nowMs: () => number;
   readonly #handedBack: { readonly queue: string; readonly atMs: number }[] = [];
 
@@ -17,11 +22,21 @@ export class WatchedBroker extends MemoryBroker {
     return this.#handedBack.filter((each) => each.queue === queue && each.atMs >= sinceMs).length;
   }
 
+  override publish(publications: readonly Publication[]): Promise<void> {
+    for (const { text } of publications) this.published.push({ text, atMs: this.#nowMs() - epochMs });
+    return super.publish(publications);
+  }
+
+  vanish(queue: string, ids: ReadonlySet<string>): void {
+    this.vanished += 1;
+    void this.withdraw(queue, ids);
+  }
+
   override handBack(delivery: Delivery): void {
     this.#noting(() => super.handBack(delivery));
   }
 
-  override restoreGone(...given: Parameters<MemoryBroker['restoreGone']>): Promise<number> {
+  override restoreGone(...given: Parameters<LinedBroker['restoreGone']>): Promise<number> {
     return this.#noting(() => super.restoreGone(...given));
   }
 

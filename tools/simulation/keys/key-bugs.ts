@@ -1,0 +1,104 @@
+import type { KeyRules } from '#core/traffic/key-rules.ts';
+import type { DepthReader } from '#operator/depths/depth-reader.ts';
+import { MemoryCalls } from '../lines/memory-calls.ts';
+import { MemoryLines } from '../lines/memory-lines.ts';
+import { MemoryTurns } from '../lines/memory-turns.ts';
+import type { PlantedBug } from '../planted-bug.ts';
+import type { QueueLimits } from '../pools/queue-limits.ts';
+import { replaced } from '../replaced.ts';
+import type { SeedOptions } from '../seed-run.ts';
+import type { Swarm } from '../swarm.ts';
+import { uniqueTask, type KeySwarm } from './key-swarm.ts';
+
+const key = 'kwargs.tenant';
+const mutex = worlds({ perKey: { key, maxInFlight: 1 } }, { unique: 0 });
+const first = worlds({ perKey: { key }, unique: [{ task: uniqueTask, key: 'args[0]' }] }, { troubled: 0.15 });
+const last = worlds({ unique: [{ task: uniqueTask, key: 'args[0]', keep: 'Last' }] }, {});
+
+/** Bugs in the lines of a queue with `perKey` or `unique`, and in what pools make of them. */
+export const keyBugs: Readonly<Record<string, PlantedBug>> = {
+  placesUncounted: bug('a key is never full', worlds({ perKey: { key, maxInFlight: 1 } }, {}, { minReplicas: 6 }), () =>
+    replaced(MemoryTurns.prototype, 'freePlacesOf', () => () => Infinity),
+  ),
+  keyRateUnnoted: bug(
+    'nobody notes when the next task of a key may begin',
+    worlds({ perKey: { key, rateLimit: '1/s' } }, {}),
+    () => replaced(MemoryTurns.prototype, 'nextStartOf', () => () => 0),
+  ),
+  returnedGoesLast: bug(
+    'the task of a worker that died joins the end of its key',
+    { ...mutex, kinds: ['WorkerDiesBeforeResult'] },
+    () => replaced(MemoryTurns.prototype, 'placeIfBack', () => () => undefined),
+  ),
+  keysInOneLine: bug('the oldest message goes first, whatever its key', worlds({ perKey: { key } }, { unique: 0 }), () =>
+    admitting((rules) => ({ ...rules, key: ['task'] })),
+  ),
+  survivorForgotten: bug('an equal call may begin as soon as a worker has the survivor', last, () =>
+    replaced(MemoryCalls.prototype, 'noteTaken', (real) => {
+      return function (this: MemoryCalls, entry, tag) {
+        const isSurvivor = real.call(this, entry, tag);
+        this.endSurvivor(entry.call?.name ?? '', entry.id, undefined);
+        return isSurvivor;
+      };
+    }),
+  ),
+  keysMerge: bug('calls of different keys are merged', first, () =>
+    replaced(MemoryCalls.prototype, 'admit', (real) => {
+      return function (this: MemoryCalls, entry, call) {
+        Object.assign(call, { name: 'all' });
+        real.call(this, entry, call);
+      };
+    }),
+  ),
+  lastKeepsFirst: bug('with keep: Last, the newest call is merged into an older one', last, () =>
+    admitting((rules) => ({ ...rules, unique: { [uniqueTask]: { key: ['args', 0] } } })),
+  ),
+  noHeir: bug('merged calls wait for ever if their survivor is revoked or expires', first, () =>
+    replaced(MemoryCalls.prototype, 'lose', () => (group, which) => (group[which] = undefined)),
+  ),
+  parkedDropped: bug(
+    'parked messages are not returned when the rule is removed',
+    worlds({ perKey: { key, maxInFlight: 1 } }, {}, { later: {} }),
+    () => replaced(MemoryLines.prototype, 'returnAll', () => () => undefined),
+  ),
+  podsForParked: {
+    what: 'pods are started for tasks that wait for their key',
+    within: 20,
+    options: { ...mutex, reader: allStartable },
+  },
+};
+
+function bug(what: string, options: SeedOptions, spoil: () => () => void): PlantedBug {
+  return { what, within: 20, options: { ...options, spoil } };
+}
+
+/** Many calls, without Workflows or faults. `later`: the rules from the middle of the work on. */
+function worlds(rules: QueueLimits, change: Partial<KeySwarm>, { later, minReplicas = 0 }: { readonly later?: QueueLimits; readonly minReplicas?: number } = {}): SeedOptions {
+  const keys = { calls: 30, fromMs: 3_000, withinMs: 3_000, unique: 0.8, troubled: 0, priorities: [0], ...change };
+  const limits = [{ atMs: 0, limits: rules }, ...(later === undefined ? [] : [{ atMs: 5_000, limits: later }])];
+  const size = { concurrency: 1, tasksPerSlot: 1, minReplicas, maxReplicas: 6, edits: 0, pause: undefined };
+  const swarm = (drawn: Swarm): Swarm => ({
+    ...drawn,
+    ...{ keys, workflows: 0, taskMs: 2_000, faultsEndMs: 20_000, hasLease: false },
+    pool: drawn.pool && { ...drawn.pool, ...size, limits, pollEveryMs: 1_000, scaleDownDelayMs: 0, idleTimeoutMs: 0 },
+  });
+  return { kinds: [], keys: true, swarm };
+}
+
+function admitting(change: (rules: KeyRules) => KeyRules): () => void {
+  return replaced(MemoryLines.prototype, 'admit', (real) => {
+    return function (this: MemoryLines, text, from, rules) {
+      real.call(this, text, from, change(rules));
+    };
+  });
+}
+
+function allStartable(read: DepthReader): DepthReader {
+  return async (connection, question) => {
+    const reading = await read(connection, question);
+    const lines = [...(reading.lines ?? [])].map(
+      ([name, each]) => [name, { ...each, startable: each.parked }] as const,
+    );
+    return { ...reading, lines: new Map(lines) };
+  };
+}

@@ -1,0 +1,67 @@
+import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
+import { Chance } from '../kernel/chance.ts';
+import type { PoolSwarm } from '../pools/pool-swarm.ts';
+import type { LimitChange } from '../pools/queue-limits.ts';
+import type { Swarm } from '../swarm.ts';
+
+/** What a Celery client sends straight to a queue with rules by key. */
+export interface KeySwarm {
+  readonly calls: number;
+  readonly fromMs: number;
+  /** Calls come in bursts within this time. */
+  readonly withinMs: number;
+  /** The share of the calls whose task is `uniqueTask`. */
+  readonly unique: number;
+  /** The shares of the calls that fail, ask for a retry, expire, or are revoked or dropped. */
+  readonly troubled: number;
+  readonly priorities: readonly number[];
+}
+
+export const [plainTask, uniqueTask] = ['work', 'once'];
+
+/** The same world with a pool, whose one queue has rules by key that change and go, and with plain calls beside Workflows. */
+export function withKeys(drawn: Swarm, seed: number): Swarm {
+  const chance = new Chance(seed, 'keys');
+  const taskMs = chance.pick([20, 300, 300, 2_000]);
+  const keys = {
+    ...{ calls: chance.between(8, 40), fromMs: chance.pick([0, 500, 500]), withinMs: chance.pick([300, 10 * taskMs]) },
+    ...{ unique: chance.pick([0, 0.4, 0.8]), troubled: chance.pick([0, 0.05, 0.15]) },
+    priorities: chance.pick([[0], [0], [0, 3, 3, 3]]),
+  };
+  const alone = { weights: undefined, releasesAtMs: undefined, beside: undefined, canRest: true };
+  const pool = drawn.pool && { ...drawn.pool, ...alone, limits: drawChanges(chance, drawn.pool, 20 * taskMs) };
+  const size = { ...drawn.size, wide: Math.min(drawn.size.wide, 10) };
+  const plain = { queueComesLate: false, crowd: undefined, escalation: undefined };
+  return { ...drawn, ...plain, keys, pool, size, taskMs, workflows: Math.min(drawn.workflows, chance.between(0, 2)) };
+}
+
+/** Each change of the queue's own limits may come with other rules, and the rules also change by themselves. */
+function drawChanges(chance: Chance, { limits = [{ atMs: 0, limits: {} }] }: PoolSwarm, withinMs: number) {
+  const ofRules = Array.from({ length: chance.pick([0, 0, 1, 2]) }, () => chance.between(500, 1_000 + withinMs));
+  const times = [...limits.map(({ atMs }) => atMs), ...ofRules].toSorted((one, other) => one - other);
+  let rules = drawRules(chance);
+  return times.map((atMs): LimitChange => {
+    if (ofRules.includes(atMs)) rules = chance.pick([{}, drawRules(chance), withOtherLimits(chance, rules)]);
+    return { atMs, limits: { ...limits.findLast((each) => each.atMs <= atMs)?.limits, ...rules } };
+  });
+}
+
+function drawRules(chance: Chance): KeyedSpec {
+  const perKey = { key: chance.pick(['kwargs.tenant', 'kwargs.tenant', 'kwargs.tenant', 'task']) };
+  const drawUnique = (task: string, key: string) => ({
+    ...{ task, keep: chance.pick(['First', 'Last'] as const) },
+    ...chance.pick([{}, { key }]),
+    ...chance.pick([{}, {}, { debounce: '200ms' }, { debounce: '2s', maxDelay: '3s' }]),
+  });
+  // Drawn canvases have the tasks t1, t2 and so on. With the key `task` all their calls are equal.
+  const ofSteps = ['t1', 't2', 't3'].filter(() => chance.happens(0.4)).map((task) => drawUnique(task, 'task'));
+  const unique = [drawUnique(uniqueTask, 'args[0]'), ...ofSteps];
+  return withOtherLimits(chance, chance.pick([{ perKey }, { unique }, { perKey, unique }, { perKey, unique }]));
+}
+
+function withOtherLimits(chance: Chance, rules: KeyedSpec): KeyedSpec {
+  if (rules.perKey === undefined) return rules;
+  const places = chance.pick([{}, { maxInFlight: 1 }, { maxInFlight: 1 }, { maxInFlight: 2 }]);
+  const rate = chance.pick([{}, {}, {}, { rateLimit: '150/m' }, { rateLimit: '40/s' }]);
+  return { ...rules, perKey: { key: rules.perKey.key, ...places, ...rate } };
+}

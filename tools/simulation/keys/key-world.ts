@@ -1,0 +1,59 @@
+import type { WorkerFleet } from '../actors/worker-fleet.ts';
+import { CallerJudge } from '../oracle/caller-judge.ts';
+import { KeyJudge } from '../oracle/key-judge.ts';
+import { usualQueue } from '../queues.ts';
+import type { Surroundings } from '../surroundings.ts';
+import type { KeySwarm } from './key-swarm.ts';
+import { PlainClient } from './plain-client.ts';
+
+/** A survivor that has vanished is waited for 5 s, and the operator tends every second. */
+const tidyWithinMs = 10_000;
+
+/** What rules by key add to a world with a pool: a client of plain calls, and the judges. */
+export class KeyWorld {
+  readonly judge: KeyJudge;
+  readonly #callers: CallerJudge;
+  readonly #client: PlainClient;
+  readonly #world: Surroundings;
+
+  constructor(world: Surroundings, swarm: KeySwarm, fleet: WorkerFleet) {
+    this.#world = world;
+    this.judge = new KeyJudge(world, () => fleet.workingTags);
+    this.#callers = new CallerJudge(world);
+    this.#client = new PlainClient(world, swarm, { fleet, judge: this.#callers });
+    fleet.keys = { witness: this.judge, execute: (call) => this.#client.execute(call) };
+  }
+
+  get isOver(): boolean {
+    return this.#client.isDone && this.#callers.isOver;
+  }
+
+  begin(): void {
+    const { home } = this.#world;
+    const { onAnnounced } = home;
+    home.onAnnounced = (id, text) => {
+      this.#callers.heard(id, text);
+      onAnnounced(id, text);
+    };
+    this.#client.begin();
+  }
+
+  /** Call it after each happening. */
+  look(): void {
+    this.judge.look();
+    this.#callers.look(this.judge.lastClaimAtMs);
+  }
+
+  async judgeEnd(): Promise<void> {
+    const { timeline, broker, oracle } = this.#world;
+    this.#callers.judgeEnd();
+    const isTidy = (): boolean => {
+      const { lines, traffic } = broker.data.broker;
+      return (
+        !lines.has(usualQueue) || (traffic.rulesOf(usualQueue)?.byKey !== undefined && lines.get(usualQueue)!.isEmpty)
+      );
+    };
+    await timeline.run(isTidy, timeline.nowMs + tidyWithinMs);
+    oracle.findings.hold('P43', isTidy(), () => 'all has ended, and the lines of the queue still keep something');
+  }
+}

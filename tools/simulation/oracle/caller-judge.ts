@@ -1,0 +1,78 @@
+import { statusOf } from '#core/celery/result-meta.ts';
+import { messageId } from '#io/brokers/message-text.ts';
+import { usualQueue } from '../queues.ts';
+import type { Surroundings } from '../surroundings.ts';
+
+/** When nothing fails any more, some task begins at least so often. A lost node takes longest. */
+const quietMs = 240_000;
+
+interface Caller {
+  readonly mayBeRevoked: boolean;
+  /** A fault has taken its message out of Redis. */
+  isLost: boolean;
+}
+
+/** P43: each caller of a plain task hears an outcome. */
+export class CallerJudge {
+  readonly #world: Surroundings;
+  /** Those who have not heard one yet, by the id of their call. */
+  readonly #waiting = new Map<string, Caller>();
+  readonly #told = new Map<string, Caller>();
+  #losses = 0;
+  #troubledAtMs = 0;
+
+  constructor(world: Surroundings) {
+    this.#world = world;
+  }
+
+  get isOver(): boolean {
+    const { broker } = this.#world.broker.data;
+    const isAnswered = [...this.#waiting.values()].every(({ isLost }) => isLost);
+    return isAnswered && broker.count(usualQueue) === 0 && broker.heldUnder('').length === 0;
+  }
+
+  sent(id: string, mayBeRevoked: boolean): void {
+    this.#waiting.set(id, { mayBeRevoked, isLost: false });
+    this.#troubledAtMs = this.#world.timeline.nowMs;
+  }
+
+  /** The caller has removed its message itself. */
+  dropped(id: string): void {
+    this.#waiting.delete(id);
+  }
+
+  heard(id: string, text: string): void {
+    const [caller, status] = [this.#waiting.get(id) ?? this.#told.get(id), statusOf(text)];
+    if (caller === undefined || status === 'STARTED' || status === 'RETRY') return;
+    this.#waiting.delete(id);
+    this.#told.set(id, caller);
+    const why = (): string => `${id} has ended as REVOKED, though nobody revoked it and it cannot expire`;
+    this.#world.oracle.hold('P43', status !== 'REVOKED' || caller.mayBeRevoked, why);
+  }
+
+  look(lastClaimAtMs: number): void {
+    const { oracle, faults, timeline, broker } = this.#world;
+    const losses = oracle.brokerLosses + broker.data.broker.vanished;
+    if (losses !== this.#losses) this.#noteLost();
+    this.#losses = losses;
+    if (!faults.isQuiet) this.#troubledAtMs = timeline.nowMs;
+    if (timeline.nowMs > Math.max(this.#troubledAtMs, lastClaimAtMs) + quietMs) this.judgeEnd();
+  }
+
+  judgeEnd(): void {
+    const { oracle, broker } = this.#world;
+    for (const [id, { isLost }] of this.#waiting)
+      oracle.findings.hold('P43', false, () => `the caller of ${id} gets no outcome`, { CallLost: isLost });
+    this.#waiting.clear();
+    const left = broker.data.broker.count(usualQueue);
+    oracle.findings.hold('P43', left === 0, () => `${left} messages wait, and nobody takes them`);
+  }
+
+  #noteLost(): void {
+    const { broker } = this.#world.broker.data;
+    const ids = new Set(
+      [...broker.textsOf(usualQueue), ...broker.heldUnder('').map(({ text }) => text)].map(messageId),
+    );
+    for (const [id, caller] of this.#waiting) caller.isLost ||= !ids.has(id);
+  }
+}

@@ -1,0 +1,39 @@
+import type { KeyHistory, Take } from './key-history.ts';
+import type { Call } from './key-model.ts';
+import type { Oracle } from './oracle.ts';
+
+/** P42: no equal task runs beside one that a worker has just taken. */
+export function judgeAlone(take: Take, history: KeyHistory, oracle: Oracle): void {
+  const { model } = history;
+  const likeness = model.likenessOf(take.call);
+  if (likeness === undefined) return;
+  const [one] = history.working.filter((each) => each !== take && model.likenessOf(each.call) === likeness);
+  const why = (): string => `${take.call.attempt} was taken while ${one?.call.attempt}, which is equal, runs`;
+  oracle.hold('P42', one === undefined, why, one && history.excusesOf(one));
+}
+
+/** P42: a merged call gets the outcome of an equal one, which is not older than its caller may expect. */
+export function judgeMerged({ call }: Take, history: KeyHistory, oracle: Oracle): void {
+  const survivor = history.takes.find(({ outcome }) => outcome === call.outcome);
+  oracle.hold('P42', survivor !== undefined, () => `${call.attempt} gets an outcome that no task had: ${call.outcome}`);
+  const [{ model }, sent] = [history, history.sendingOf(call)];
+  if (survivor === undefined || sent === undefined) return;
+  const hold = (isKept: boolean, what: string, mayDependOnRules = true): void =>
+    oracle.hold('P42', isKept, () => `${call.attempt} gets the outcome of ${survivor.call.attempt}, ${what}`, {
+      KeyRulesChanged: mayDependOnRules && Math.min(sent.atMs, survivor.atMs) <= history.sortedSinceMs,
+      PlacesForgotten: history.hasLostSince(survivor.atMs),
+    });
+  const likeness = model.likenessOf(call);
+  hold(likeness !== undefined && likeness === model.likenessOf(survivor.call), 'which is another call');
+  hold((survivor.storedAtMs ?? Infinity) >= sent.atMs, 'whose result was stored before it was sent', false);
+  if (model.keepsLast(call)) hold(!isNewer(call, survivor.call, history), 'which was sent before it');
+}
+
+/** Whether a call that has never been at a worker is known to be newer than a survivor. */
+function isNewer(call: Call, survivor: Call, history: KeyHistory): boolean {
+  const wasAtWorker = history.takesOf(call).some((each) => each.call.outcome === undefined);
+  // Nobody knows which of two messages with different priorities was sent first.
+  if (call.isRepeat || wasAtWorker || call.urgency !== survivor.urgency) return false;
+  const first = history.takes.find((each) => each.call.id === survivor.id)!.call;
+  return (history.sendingOf(first)?.last ?? Infinity) < (history.sendingOf(call)?.first ?? -1);
+}

@@ -1,0 +1,155 @@
+import { decodeTaskId } from '#core/base/task-id.ts';
+import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import type { Delivery } from '#io/brokers/broker.ts';
+import { messageId } from '#io/brokers/message-text.ts';
+import type { KeyWitness } from '../actors/worker-surroundings.ts';
+import { usualQueue } from '../queues.ts';
+import type { Surroundings } from '../surroundings.ts';
+import { anyFault } from './aftermath.ts';
+import { judgeMerged, judgeAlone } from './judge-unique.ts';
+import { KeyHistory, type Take } from './key-history.ts';
+import { KeyModel, type Call } from './key-model.ts';
+import { KeyTurnJudge } from './key-turn-judge.ts';
+import { knownWithinMs, soonMs, togetherMs, type LimitJudge } from './limit-judge.ts';
+
+/** Tasks of a key that began sooner than its rate has them begin, and when that was last counted. */
+interface Pace {
+  readonly ahead: number;
+  readonly atMs: number;
+}
+
+/** Holds the lines of the usual queue to P40, and passes what workers take to the judges of P41 and P42. */
+export class KeyJudge implements KeyWitness {
+  /** It knows which version of the TaskQueue workers read. */
+  limits: LimitJudge | undefined;
+  readonly #world: Surroundings;
+  readonly #history: KeyHistory;
+  readonly #turns: KeyTurnJudge;
+  readonly #paces = new Map<string, Pace>();
+  readonly #sentToLines = new Set<string>();
+  #stored: TrafficRules | undefined;
+  #storedAtMs = 0;
+
+  constructor(world: Surroundings, workingTags: () => ReadonlySet<string>) {
+    this.#world = world;
+    this.#history = new KeyHistory(world, workingTags);
+    this.#turns = new KeyTurnJudge(world, this.#history);
+  }
+
+  get lastClaimAtMs(): number {
+    return this.#history.takes.at(-1)?.atMs ?? 0;
+  }
+
+  /**
+   * Call it when a run has sent a message. Of the messages that wait: how many no run has sent, and how many were sent
+   * while the queue had rules by key.
+   */
+  besideWindow(text: string): { readonly plain: number; readonly parked: number } {
+    if (this.limits?.mayHaveKeys === true) this.#sentToLines.add(messageId(text) ?? '');
+    const ids = this.#history.waiting.map(({ id }) => id);
+    const plain = ids.filter((id) => decodeTaskId(id) === undefined).length;
+    return { plain, parked: ids.filter((id) => this.#sentToLines.has(id)).length };
+  }
+
+  /** Notices other rules. Call it after each happening. */
+  look(): void {
+    const { broker, timeline } = this.#world;
+    const [stored, history] = [broker.data.broker.traffic.rulesOf(usualQueue), this.#history];
+    if (stored === this.#stored) return;
+    const [before, model] = [history.model, new KeyModel(this.limits?.storedSpec ?? {})];
+    [this.#stored, history.model] = [stored, model];
+    if (model.sorting !== before.sorting) history.sortedSinceMs = timeline.nowMs;
+    const isSame = (['sorting', 'everyMs', 'maxInFlight'] as const).every((name) => model[name] === before[name]);
+    if (!isSame) this.#storedAtMs = timeline.nowMs;
+  }
+
+  claimed(deliveries: readonly Delivery[]): void {
+    const [{ oracle, timeline }, history] = [this.#world, this.#history];
+    if (deliveries.length > 0) this.#judgeKnown();
+    const takes = deliveries.map((each) => history.noteTake(each));
+    for (const [nth, take] of takes.entries()) {
+      const { attempt, outcome } = take.call;
+      timeline.tell('lines', () => `${take.tag} gets ${attempt} ${outcome ?? ''}`);
+      if (outcome !== undefined) judgeMerged(take, history, oracle);
+      if (outcome !== undefined || !history.model.hasRules) continue;
+      this.#judgePlaces(take);
+      this.#judgeRate(take.call);
+      judgeAlone(take, history, oracle);
+      this.#turns.took(take, takes.slice(nth + 1));
+    }
+  }
+
+  performed(tag: string, outcome: string | undefined): void {
+    this.#takeOf(tag).outcome = outcome;
+  }
+
+  storing(tag: string): void {
+    this.#takeOf(tag).storedAtMs ??= this.#world.timeline.nowMs;
+  }
+
+  /**
+   * How many tasks the keys let be at workers soon, given the number that Workflows have not sent yet. No others need pods.
+   * Undefined unless the rules have been the same for a while.
+   */
+  mostSoon(): ((held: number) => number) | undefined {
+    const { model, waiting, booked } = this.#history;
+    if (!model.hasRules || this.#storedAtMs > this.#world.timeline.nowMs - knownWithinMs) return undefined;
+    const [byRate, atWork] = [
+      (soonMs + togetherMs) / model.everyMs + 1,
+      Map.groupBy(booked, (each) => model.keyOf(each)),
+    ];
+    const ofKeys = [...Map.groupBy([...booked, ...waiting], (each) => model.keyOf(each))].map(([key, calls]) => {
+      const running = atWork.get(key)?.length ?? 0;
+      const starts = new Set(calls.slice(running).map((each) => model.likenessOf(each) ?? each));
+      if (key === '') return running + starts.size;
+      return Math.max(running, Math.min(model.maxInFlight, running + Math.min(starts.size, Math.floor(byRate))));
+    });
+    const isFree = model.maxInFlight === Infinity && model.everyMs === 0;
+    const merged = waiting.some((each) => each.outcome !== undefined || model.likenessOf(each) !== undefined) ? 1 : 0;
+    return (held) => ofKeys.reduce((sum, each) => sum + each, merged + (isFree ? held : 0));
+  }
+
+  #takeOf(tag: string): Take {
+    return this.#history.takes.findLast((each) => each.tag === tag)!;
+  }
+
+  #judgeKnown(): void {
+    const { oracle, timeline } = this.#world;
+    const isKnown = this.limits?.isStoredAsOf(timeline.nowMs - knownWithinMs) === true;
+    const heardUpToMs = oracle.aftermath.heardUpToMs(anyFault, knownWithinMs);
+    oracle.hold('P40', isKnown, () => 'a task was taken under rules that the queue does not have', {
+      LateAfterFault: this.limits?.isStoredAsOf(heardUpToMs) === true && heardUpToMs < timeline.nowMs - knownWithinMs,
+      RulesForgotten: this.limits?.mayBeForgotten === true,
+    });
+  }
+
+  #judgePlaces({ call }: Take): void {
+    const [history, { model }] = [this.#history, this.#history];
+    const key = model.keyOf(call);
+    if (key === '' || model.maxInFlight === Infinity) return;
+    const working = history.working.filter((each) => model.keyOf(each.call) === key);
+    const uncounted = working
+      .map((each) => history.excusesOf(each))
+      .filter((each) => Object.values(each).includes(true));
+    const why = (): string => `${working.length} tasks of the key ${key} are at workers, and ${model.maxInFlight} may`;
+    const allowed = working.length - uncounted.length <= model.maxInFlight ? uncounted[0] : {};
+    this.#world.oracle.hold('P40', working.length <= model.maxInFlight, why, allowed);
+  }
+
+  #judgeRate(call: Call): void {
+    const [{ oracle, timeline }, { model }] = [this.#world, this.#history];
+    const [key, { everyMs }] = [model.keyOf(call), model];
+    if (key === '' || everyMs === 0) return;
+    const before = this.#paces.get(key) ?? { ahead: 0, atMs: timeline.nowMs };
+    const ahead = Math.max(0, before.ahead - (timeline.nowMs - before.atMs) / everyMs) + 1;
+    // Times are whole milliseconds where they are kept.
+    const earlyMs = (ahead - Math.max(1, Math.floor(togetherMs / everyMs))) * everyMs - 2;
+    const allowed = {
+      KeyRulesChanged: before.atMs <= this.#storedAtMs,
+      CountsForgotten: this.#history.hasLostSince(before.atMs),
+    };
+    this.#paces.set(key, { ahead: Object.values(allowed).includes(true) ? 1 : ahead, atMs: timeline.nowMs });
+    const why = (): string => `a task of the key ${key} was taken ${earlyMs.toFixed(1)} ms too early for its rate`;
+    oracle.hold('P40', earlyMs <= 0, why, allowed);
+  }
+}

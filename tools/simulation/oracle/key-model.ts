@@ -1,0 +1,88 @@
+import { decodeTaskId } from '#core/base/task-id.ts';
+import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
+import { mergedHeader } from '#core/celery/merged-call.ts';
+import { decodeString } from '#core/celery/signature.ts';
+import { parsePythonJson } from '#core/base/python-json.ts';
+import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
+import { everyMsOf } from './limit-judge.ts';
+
+/** A message as its sender and a worker see it. */
+export interface Call {
+  readonly id: string;
+  /** The id and the number of retries. */
+  readonly attempt: string;
+  /** It repeats an earlier call: a retry, or a further attempt of a Workflow. */
+  readonly isRepeat: boolean;
+  readonly task: string;
+  readonly args: readonly unknown[];
+  readonly kwargs: Readonly<Record<string, unknown>>;
+  /** The lowest is the most urgent. */
+  readonly urgency: number;
+  /** Only a merged one has it. */
+  readonly outcome: string | undefined;
+}
+
+export function callIn(text: string): Call {
+  const decoded = decodeTaskMessage(text);
+  if (!decoded.ok) throw new Error(`a message that no worker can read: ${decoded.error.message}`);
+  const { id, task, retries, argsText, kwargsText, priority, headers } = decoded.value;
+  return {
+    ...{ id, task, attempt: `${id}.${retries}`, urgency: Math.floor(priority / 3) },
+    isRepeat: retries > 0 || (decodeTaskId(id)?.attempt ?? 0) > 0,
+    args: parsePythonJson(argsText) as Call['args'],
+    kwargs: parsePythonJson(kwargsText) as Call['kwargs'],
+    outcome: decodeString(headers.get(mergedHeader)),
+  };
+}
+
+/** The paths that worlds draw. */
+const paths: Readonly<Record<string, (call: Call) => unknown>> = {
+  'kwargs.tenant': ({ kwargs }) => kwargs['tenant'],
+  'args[0]': ({ args }) => args[0],
+  task: ({ task }) => task,
+};
+
+/** What `perKey` and `unique` of a TaskQueue say about calls, by the manual. It shares no code with the lines. */
+export class KeyModel {
+  readonly hasRules: boolean;
+  readonly maxInFlight: number;
+  /** Of a key's rate: the time between two tasks. */
+  readonly everyMs: number;
+  /** Equal for rules that differ only in their limits. */
+  readonly sorting: string;
+  readonly #spec: KeyedSpec;
+
+  constructor(spec: KeyedSpec) {
+    const { perKey, unique } = (this.#spec = spec);
+    this.hasRules = perKey !== undefined || unique !== undefined;
+    this.maxInFlight = perKey?.maxInFlight ?? Infinity;
+    this.everyMs = perKey?.rateLimit === undefined ? 0 : everyMsOf(perKey.rateLimit);
+    this.sorting = JSON.stringify([perKey?.key, unique]);
+  }
+
+  /** Empty for a call without one, which has no limits. */
+  keyOf(call: Call): string {
+    const value = paths[this.#spec.perKey?.key ?? '']?.(call) ?? undefined;
+    return value === undefined ? '' : JSON.stringify(value);
+  }
+
+  /** What equal calls have in common. Undefined for a call that is equal to no other. */
+  likenessOf(call: Call): string | undefined {
+    const rule = this.#ruleOf(call);
+    const value = rule?.key === undefined ? [call.args, call.kwargs] : paths[rule.key]!(call);
+    return rule && JSON.stringify([call.task, this.keyOf(call), value], sortingNames);
+  }
+
+  keepsLast(call: Call): boolean {
+    return this.#ruleOf(call)?.keep === 'Last';
+  }
+
+  #ruleOf(call: Call) {
+    return this.#spec.unique?.find(({ task }) => task === call.task);
+  }
+}
+
+function sortingNames(_: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).toSorted(([one], [other]) => (one < other ? -1 : 1)));
+}

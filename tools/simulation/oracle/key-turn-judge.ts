@@ -1,0 +1,88 @@
+import type { Surroundings } from '../surroundings.ts';
+import type { KeyHistory, Take } from './key-history.ts';
+import type { Call } from './key-model.ts';
+
+/** The place of a task that has ended at another worker is free after so long. */
+const freedWithinMs = 250;
+/** Another key may have its turn in the rest of this round, and in the next. */
+const mostTurns = 2;
+
+/** A key that may begin a task. */
+interface Ready {
+  /** Of its next message. */
+  readonly attempt: string;
+  readonly sinceMs: number;
+  /** The turns that others have had since, by key. */
+  readonly turns: Map<string, number>;
+}
+
+/** P41: within a key the order stays, and keys take turns. A unique call may wait for other reasons, so it is left out. */
+export class KeyTurnJudge {
+  readonly #world: Surroundings;
+  readonly #history: KeyHistory;
+  #ready = new Map<string, Ready>();
+
+  constructor(world: Surroundings, history: KeyHistory) {
+    [this.#world, this.#history] = [world, history];
+  }
+
+  /** `next`: what the worker has taken after it, in the same call. */
+  took(take: Take, next: readonly Take[]): void {
+    const { model } = this.#history;
+    const waiting = [...this.#history.waiting, ...next.map(({ call }) => call)];
+    const isPlain = (call: Call): boolean => call.outcome === undefined && model.likenessOf(call) === undefined;
+    const lines = Map.groupBy(waiting.filter(isPlain), (each) => model.keyOf(each));
+    const key = model.keyOf(take.call);
+    if (isPlain(take.call) && !this.#isCopied(take.call)) this.#judgeOrder(take.call, lines.get(key) ?? []);
+    lines.delete(key);
+    const ready = [...lines].filter(([other]) => this.#mayBegin(other));
+    this.#ready = new Map(ready.map(([other, line]) => [other, this.#judgeTurn(take, other, line)]));
+  }
+
+  #judgeOrder(call: Call, line: readonly Call[]): void {
+    const history = this.#history;
+    const sent = history.sendingOf(call)?.first ?? -1;
+    const isBefore = (other: Call): boolean =>
+      other.urgency === call.urgency && (history.sendingOf(other)?.last ?? Infinity) < sent;
+    const overtaken = line.find(isBefore);
+    const [earlier] = overtaken === undefined ? [] : history.takesOf(overtaken);
+    const why = (): string =>
+      `${call.attempt} was taken before ${overtaken?.attempt}, which has its key and was sent first`;
+    this.#world.oracle.hold('P41', overtaken === undefined, why, earlier && history.excusesOf(earlier));
+  }
+
+  /** A fault has sent it again, as the most urgent. */
+  #isCopied(call: Call): boolean {
+    const { first, last } = this.#history.sendingOf(call) ?? {};
+    return first !== last;
+  }
+
+  #mayBegin(key: string): boolean {
+    const { model, booked, takes } = this.#history;
+    if (key === '') return true;
+    const last = takes.findLast(({ call }) => call.outcome === undefined && model.keyOf(call) === key);
+    const isDue = (last?.atMs ?? -Infinity) + model.everyMs <= this.#world.timeline.nowMs;
+    return isDue && booked.filter((call) => model.keyOf(call) === key).length < model.maxInFlight;
+  }
+
+  #judgeTurn(take: Take, key: string, line: readonly Call[]): Ready {
+    const [{ oracle, timeline, broker }, history] = [this.#world, this.#history];
+    const known = this.#ready.get(key);
+    const stays = line.find(({ attempt }) => attempt === known?.attempt);
+    if (known === undefined || stays === undefined || known.sinceMs <= history.sortedSinceMs)
+      return { attempt: line[0]!.attempt, sinceMs: timeline.nowMs, turns: new Map() };
+    // A more urgent task goes before all turns, and so does one that a worker has had before.
+    const goesFirst = take.call.urgency < stays.urgency || history.takesOf(take.call).length > 1 || this.#isCopied(take.call);
+    if (goesFirst || timeline.nowMs < known.sinceMs + freedWithinMs) return known;
+    const other = history.model.keyOf(take.call);
+    const turns = known.turns.set(other, (known.turns.get(other) ?? 0) + 1).get(other)!;
+    const why = (): string => `the key ${other} has had ${turns} turns while the key ${key} could begin a task`;
+    const allowed = {
+      SuspectsFirst: broker.data.broker.deaths.areOpen,
+      PlacesForgotten: history.hasLostSince(known.sinceMs),
+    };
+    oracle.hold('P41', turns <= mostTurns, why, allowed);
+    if (Object.values(allowed).includes(true)) known.turns.clear();
+    return known;
+  }
+}
