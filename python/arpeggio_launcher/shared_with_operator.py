@@ -893,6 +893,11 @@ local function openLines(prefix, queue, rule, time)
     stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
     state[name] = stored[at]
   end
+  local function readField(name)
+    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
+    fields[#fields + 1], stored[#stored + 1] = name, state[name]
+    return state[name]
+  end
   local function nextNumber()
     state.number = state.number + 1
     return state.number
@@ -1102,14 +1107,18 @@ local function unseatIfEmpty(key)
   if call('EXISTS', lineOf(key)) == 1 then return end
   for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
 end
+local function isInRound(score)
+  local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
+  return score % RANK <= (state[name] or readField(name)), name
+end
 local function nextSeat()
   local newKey, newScore = firstIn(newcomers)
   local oldKey, oldScore = firstIn(turns)
   if not newKey then return oldKey and turns, oldKey, oldScore end
   if oldKey then
     local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
-    local onlyOldIsDue = newScore % RANK > state.roundEnd and oldScore % RANK <= state.roundEnd
-    if oldRank < newRank or (oldRank == newRank and onlyOldIsDue) then return turns, oldKey, oldScore end
+    local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
+    if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
   end
   return newcomers, newKey, newScore
 end
@@ -1550,7 +1559,8 @@ local function takeTurn(book, tag, mayRun)
     local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
-      if seatScore % RANK > state.roundEnd then state.roundEnd = state.number end
+      local isDue, roundEnd = isInRound(seatScore)
+      if not isDue then state[roundEnd] = state.number end
       entry.score = tonumber(firstTwo[2])
       leaveLine(key, entry.mark)
       forget(entry)
@@ -1867,6 +1877,11 @@ local function openLines(prefix, queue, rule, time)
     stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
     state[name] = stored[at]
   end
+  local function readField(name)
+    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
+    fields[#fields + 1], stored[#stored + 1] = name, state[name]
+    return state[name]
+  end
   local function nextNumber()
     state.number = state.number + 1
     return state.number
@@ -2076,14 +2091,18 @@ local function unseatIfEmpty(key)
   if call('EXISTS', lineOf(key)) == 1 then return end
   for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
 end
+local function isInRound(score)
+  local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
+  return score % RANK <= (state[name] or readField(name)), name
+end
 local function nextSeat()
   local newKey, newScore = firstIn(newcomers)
   local oldKey, oldScore = firstIn(turns)
   if not newKey then return oldKey and turns, oldKey, oldScore end
   if oldKey then
     local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
-    local onlyOldIsDue = newScore % RANK > state.roundEnd and oldScore % RANK <= state.roundEnd
-    if oldRank < newRank or (oldRank == newRank and onlyOldIsDue) then return turns, oldKey, oldScore end
+    local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
+    if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
   end
   return newcomers, newKey, newScore
 end
@@ -2524,7 +2543,8 @@ local function takeTurn(book, tag, mayRun)
     local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
-      if seatScore % RANK > state.roundEnd then state.roundEnd = state.number end
+      local isDue, roundEnd = isInRound(seatScore)
+      if not isDue then state[roundEnd] = state.number end
       entry.score = tonumber(firstTwo[2])
       leaveLine(key, entry.mark)
       forget(entry)
@@ -2970,6 +2990,11 @@ local function openLines(prefix, queue, rule, time)
     stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
     state[name] = stored[at]
   end
+  local function readField(name)
+    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
+    fields[#fields + 1], stored[#stored + 1] = name, state[name]
+    return state[name]
+  end
   local function nextNumber()
     state.number = state.number + 1
     return state.number
@@ -3179,14 +3204,18 @@ local function unseatIfEmpty(key)
   if call('EXISTS', lineOf(key)) == 1 then return end
   for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
 end
+local function isInRound(score)
+  local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
+  return score % RANK <= (state[name] or readField(name)), name
+end
 local function nextSeat()
   local newKey, newScore = firstIn(newcomers)
   local oldKey, oldScore = firstIn(turns)
   if not newKey then return oldKey and turns, oldKey, oldScore end
   if oldKey then
     local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
-    local onlyOldIsDue = newScore % RANK > state.roundEnd and oldScore % RANK <= state.roundEnd
-    if oldRank < newRank or (oldRank == newRank and onlyOldIsDue) then return turns, oldKey, oldScore end
+    local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
+    if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
   end
   return newcomers, newKey, newScore
 end
@@ -3627,7 +3656,8 @@ local function takeTurn(book, tag, mayRun)
     local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
-      if seatScore % RANK > state.roundEnd then state.roundEnd = state.number end
+      local isDue, roundEnd = isInRound(seatScore)
+      if not isDue then state[roundEnd] = state.number end
       entry.score = tonumber(firstTwo[2])
       leaveLine(key, entry.mark)
       forget(entry)

@@ -27,6 +27,19 @@ describe('keys', () => {
     expect(idsOf(await one.claim(2))).toBe('q1 a1');
   });
 
+  test('a stream of new keys starves no old one while more urgent tasks come in between', async () => {
+    const { send, worker } = await lab({ perKey: { key } });
+    const [one, served] = [await worker(), [] as string[]];
+    await send(tenants('a1 a2'), 3);
+    for (const tenant of 'bcdefg') {
+      served.push(idsOf(await one.claim(1)));
+      await send(tenants(`${tenant}1`), 3);
+      await send(tenants('u1'));
+      expect(idsOf(await one.claim(1))).toBe('u1');
+    }
+    expect(served.join(' ')).toBe('a1 b1 a2 c1 d1 e1');
+  });
+
   test('a stream of new keys starves no old one', async () => {
     const { send, worker } = await lab({ perKey: { key } });
     const [one, served] = [await worker(), [] as string[]];

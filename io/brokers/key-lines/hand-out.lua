@@ -36,7 +36,8 @@ local function takeTurn(book, tag, mayRun)
     local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
-      if seatScore % RANK > state.roundEnd then state.roundEnd = state.number end
+      local isDue, roundEnd = isInRound(seatScore)
+      if not isDue then state[roundEnd] = state.number end
       entry.score = tonumber(firstTwo[2])
       leaveLine(key, entry.mark)
       forget(entry)

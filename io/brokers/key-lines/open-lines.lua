@@ -35,7 +35,7 @@ local function openLines(prefix, queue, rule, time)
   -- sorting      the digest of the rules by which the messages here were sorted; empty while they return to the lists
   -- limits       the limits by which keys were found to be `full` or due `later`
   -- number       the latest number of a message or a turn
-  -- roundEnd     see `turns.lua`
+  -- roundEnd     see `turns.lua`. For a rank above 0 that rank follows the name
   -- bytes        of all texts
   -- lined        how many marks are in the lines of keys
   -- merged       how many messages were ever merged
@@ -46,6 +46,11 @@ local function openLines(prefix, queue, rule, time)
   for at, name in ipairs(fields) do
     stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
     state[name] = stored[at]
+  end
+  local function readField(name)
+    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
+    fields[#fields + 1], stored[#stored + 1] = name, state[name]
+    return state[name]
   end
   local function nextNumber()
     state.number = state.number + 1

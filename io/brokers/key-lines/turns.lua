@@ -6,8 +6,8 @@
 --   turns       the same, if it has been served or had to wait
 --   full        it has `maxInFlight` tasks at workers
 --   later       by the millisecond at which its rate lets the next task begin
--- In a round each key is served once, newcomers first. The round has the seats up to the number `state.roundEnd`. So a
--- quiet key need not wait for a loud one that was just served, and no stream of new keys starves an old one.
+-- In a round each key is served once, newcomers first. The round has the seats up to the number `roundEnd` of its rank. So
+-- a quiet key need not wait for a loud one that was just served, and no stream of new keys starves an old one.
 --
 --   started          a sorted set: the microsecond of each key's latest start, while that holds back the next
 --   running          a hash: the number of places by key
@@ -78,6 +78,12 @@ local function unseatIfEmpty(key)
   for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
 end
 
+-- Also returns the field of `state` in which the round of this seat's rank ends.
+local function isInRound(score)
+  local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
+  return score % RANK <= (state[name] or readField(name)), name
+end
+
 -- The seat that is served next: its set, key and score.
 local function nextSeat()
   local newKey, newScore = firstIn(newcomers)
@@ -85,8 +91,8 @@ local function nextSeat()
   if not newKey then return oldKey and turns, oldKey, oldScore end
   if oldKey then
     local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
-    local onlyOldIsDue = newScore % RANK > state.roundEnd and oldScore % RANK <= state.roundEnd
-    if oldRank < newRank or (oldRank == newRank and onlyOldIsDue) then return turns, oldKey, oldScore end
+    local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
+    if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
   end
   return newcomers, newKey, newScore
 end

@@ -30,8 +30,10 @@ export const keyBugs: Readonly<Record<string, PlantedBug>> = {
     { ...mutex, kinds: ['WorkerDiesBeforeResult'] },
     () => replaced(MemoryTurns.prototype, 'placeIfBack', () => () => undefined),
   ),
-  keysInOneLine: bug('the oldest message goes first, whatever its key', worlds({ perKey: { key } }, { unique: 0 }), () =>
-    admitting((rules) => ({ ...rules, key: ['task'] })),
+  keysInOneLine: bug(
+    'the oldest message goes first, whatever its key',
+    worlds({ perKey: { key } }, { unique: 0 }),
+    () => admitting((rules) => ({ ...rules, key: ['task'] })),
   ),
   survivorForgotten: bug('an equal call may begin as soon as a worker has the survivor', last, () =>
     replaced(MemoryCalls.prototype, 'noteTaken', (real) => {
@@ -73,7 +75,11 @@ function bug(what: string, options: SeedOptions, spoil: () => () => void): Plant
 }
 
 /** Many calls, without Workflows or faults. `later`: the rules from the middle of the work on. */
-function worlds(rules: QueueLimits, change: Partial<KeySwarm>, { later, minReplicas = 0 }: { readonly later?: QueueLimits; readonly minReplicas?: number } = {}): SeedOptions {
+function worlds(
+  rules: QueueLimits,
+  change: Partial<KeySwarm>,
+  { later, minReplicas = 0 }: { readonly later?: QueueLimits; readonly minReplicas?: number } = {},
+): SeedOptions {
   const keys = { calls: 30, fromMs: 3_000, withinMs: 3_000, unique: 0.8, troubled: 0, priorities: [0], ...change };
   const limits = [{ atMs: 0, limits: rules }, ...(later === undefined ? [] : [{ atMs: 5_000, limits: later }])];
   const size = { concurrency: 1, tasksPerSlot: 1, minReplicas, maxReplicas: 6, edits: 0, pause: undefined };

@@ -35,11 +35,12 @@ export class MemoryTurns {
   readonly #taken = new Map<string, Place>();
   readonly #checkedMs = new Map<string, number>();
   readonly #returners = new Set<string>();
+  /** By rank. */
+  readonly #roundEnds = new Map<number, number>();
   #passed: Seat[] = [];
   #passedWithoutKey = 0;
   #limits = '';
   #number = 0;
-  #roundEnd = 0;
 
   constructor(around: LineSurroundings) {
     this.#around = around;
@@ -135,7 +136,7 @@ export class MemoryTurns {
         this.#pass(seat, second?.[1]);
         continue;
       }
-      if (seat.score % RANK > this.#roundEnd) this.#roundEnd = this.#number;
+      if (!this.#isInRound(seat)) this.#roundEnds.set(rankOf(seat.score), this.#number);
       this.leaveLine(entry);
       this.#noteStart({ ...taker, entry, score });
       if (second !== undefined) this.#seat(this.#turns, seat.key, second[1]);
@@ -182,8 +183,12 @@ export class MemoryTurns {
     const [fresh, old] = [firstSeat(this.#newcomers), firstSeat(this.#turns)];
     if (fresh === undefined || old === undefined) return fresh ?? old;
     const ahead = rankOf(fresh.score) - rankOf(old.score);
-    const onlyOldIsDue = fresh.score % RANK > this.#roundEnd && old.score % RANK <= this.#roundEnd;
+    const onlyOldIsDue = !this.#isInRound(fresh) && this.#isInRound(old);
     return ahead > 0 || (ahead === 0 && onlyOldIsDue) ? old : fresh;
+  }
+
+  #isInRound({ score }: Seat): boolean {
+    return score % RANK <= (this.#roundEnds.get(rankOf(score)) ?? 0);
   }
 
   #pass(seat: Seat, nextScore: number | undefined): void {

@@ -72,7 +72,8 @@ export class KeyTurnJudge {
     if (known === undefined || stays === undefined || known.sinceMs <= history.sortedSinceMs)
       return { attempt: line[0]!.attempt, sinceMs: timeline.nowMs, turns: new Map() };
     // A more urgent task goes before all turns, and so does one that a worker has had before.
-    const goesFirst = take.call.urgency < stays.urgency || history.takesOf(take.call).length > 1 || this.#isCopied(take.call);
+    const goesFirst =
+      take.call.urgency < stays.urgency || history.takesOf(take.call).length > 1 || this.#isCopied(take.call);
     if (goesFirst || timeline.nowMs < known.sinceMs + freedWithinMs) return known;
     const other = history.model.keyOf(take.call);
     const turns = known.turns.set(other, (known.turns.get(other) ?? 0) + 1).get(other)!;
