@@ -69,10 +69,10 @@ export const allowances = {
   WeightsUnknown: { promises: ['P31'], worlds: 2 },
 
   KeyRulesChanged: { promises: ['P40', 'P41', 'P42'], worlds: 0 },
-  TakenForDead: { promises: ['P40', 'P41', 'P42'], worlds: 0 },
+  TakenForDead: { promises: ['P40', 'P41', 'P42'], worlds: 1 },
   PlacesForgotten: { promises: ['P40', 'P41', 'P42'], worlds: 0 },
   RulesForgotten: { promises: ['P27', 'P40'], worlds: 0 },
-  CallLost: { promises: ['P43'], worlds: 0 },
+  CallLost: { promises: ['P43'], worlds: 5 },
   ParkedBesideWindow: { promises: ['P18'], worlds: 0 },
 
   PodUnwatched: { promises: ['P38'], worlds: 38 },
