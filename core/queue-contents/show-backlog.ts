@@ -4,8 +4,10 @@ import { strayLabel, type Stray } from '../resources/queue-contents/stray.ts';
 import type { TaskQueue } from '../resources/task-queue.ts';
 import type { ApiObject } from './api-object.ts';
 import type { Column } from './table.ts';
+import { keyCell } from './waiting/waiting-words.ts';
 
 export type Backlog = ApiObject<'Backlog'> & BacklogFields;
+export type KeyBacklog = ApiObject<'KeyBacklog'> & BacklogFields;
 
 /** The object for what waits in a TaskQueue. It has the TaskQueue's name and labels. */
 export function showBacklog({ metadata }: TaskQueue, fields: BacklogFields): Backlog {
@@ -28,6 +30,21 @@ export function showStrayBacklog(namespace: string, queueName: string, stray: St
     ...{ queueName, waiting: stray.waiting, scheduled: 0, dead: 0, stray },
   };
 }
+
+const keyedColumns: readonly Column<BacklogFields>[] = [
+  { name: 'Parked', type: 'integer', description: 'Waiting tasks that are sorted by key.', cell: ({ parked }) => parked },
+  { name: 'Merged', type: 'integer', description: 'Calls that were merged into others.', cell: ({ merged }) => merged },
+];
+
+export const keyBacklogColumns: readonly Column<KeyBacklog>[] = [
+  ...keyedColumns,
+  { name: 'Keys', type: 'integer', description: 'Keys with waiting or running tasks.', cell: ({ keys }) => keys },
+  {
+    name: 'Busiest',
+    description: 'The three keys with the most tasks, and how many of them wait.',
+    cell: ({ busiestKeys }) => busiestKeys?.slice(0, 3).map((each) => `${keyCell(each)} ${each.waiting}`).join(', '),
+  },
+];
 
 export const backlogColumns: readonly Column<Backlog>[] = [
   {
@@ -52,4 +69,5 @@ export const backlogColumns: readonly Column<Backlog>[] = [
     description: 'Waiting tasks that stay in the operator.',
     cell: ({ held }) => held,
   },
+  ...keyedColumns.map((column) => ({ ...column, priority: 1 as const })),
 ];

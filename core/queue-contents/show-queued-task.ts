@@ -6,6 +6,7 @@ import { factsOf, type Shown } from './message-facts.ts';
 import type { Column } from './table.ts';
 import { expectedWaitSeconds, type PacedQueue } from './waiting/expected-wait.ts';
 import type { NameCount } from './waiting/name-counts.ts';
+import { parkedOf, type ParkedFacts } from './waiting/parked-facts.ts';
 import { aheadText, waitText } from './waiting/waiting-words.ts';
 
 export type QueuedTask = ApiObject<'QueuedTask'> & QueuedTaskFields;
@@ -15,13 +16,14 @@ export interface WaitingEntry {
   readonly position: number;
   readonly isScheduled: boolean;
   readonly ahead: readonly NameCount[];
+  readonly parked?: ParkedFacts;
 }
 
 type Home = PacedQueue & { readonly metadata: { readonly namespace: string; readonly name: string } };
 
 /** The object for a message that waits in a TaskQueue. */
 export function showQueuedTask(waiting: WaitingEntry, home: Home, shown: Shown, nowMs: number): QueuedTask {
-  const { entry, position, isScheduled, ahead } = waiting;
+  const { entry, position, isScheduled, ahead, parked } = waiting;
   const { namespace, name: queue } = home.metadata;
   const { task, id, args, kwargs, eta, expires, workflowUid } = factsOf(messageIn(entry), shown);
   const facts = { namespace, place: { queue, mark: entry.mark }, labels: { queue, task }, createdAt: undefined };
@@ -29,6 +31,7 @@ export function showQueuedTask(waiting: WaitingEntry, home: Home, shown: Shown, 
     ...apiObject('QueuedTask', facts),
     ...{ queue, position, task, taskId: id, bytes: entry.bytes },
     ...(isScheduled ? { scheduled: true } : {}),
+    ...(parked === undefined ? {} : { parked: parkedOf(parked, home.spec.perKey?.rateLimit) }),
     ...(ahead.length === 0 ? {} : { ahead: [...ahead] }),
     ...defined({ expectedWaitSeconds: expectedWaitSeconds({ position, isScheduled, eta }, home, nowMs) }),
     ...defined({ args, kwargs, eta, expires, workflow: workflowUid }),
@@ -45,7 +48,7 @@ export const queuedTaskColumns: readonly Column<QueuedTask>[] = [
     description: 'At the pace of the last minute.',
     cell: ({ expectedWaitSeconds: seconds }) => (seconds === undefined ? 'unknown' : waitText(seconds)),
   },
-  { name: 'Ahead', description: 'The tasks before it, by name.', cell: aheadText },
+  { name: 'Ahead', description: 'The tasks before it, by name or of its key.', cell: aheadText },
   { name: 'Task-Id', priority: 1, description: "Celery's id of the task.", cell: ({ taskId }) => taskId },
   { name: 'Args', priority: 1, description: 'The positional arguments.', cell: ({ args }) => args },
   { name: 'Kwargs', priority: 1, description: 'The keyword arguments.', cell: ({ kwargs }) => kwargs },

@@ -1,9 +1,11 @@
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
+import type { KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
 import type { SearchOrder, SearchPlace, WaitingSearch } from './waiting-search.ts';
 
 /** What lies in one queue, for people who look at it or clear it. Methods throw `BrokerUnavailable` and nothing else. */
 export interface QueueContents {
   readonly waiting: WaitingMessages;
+  readonly parked: ParkedMessages;
   readonly dead: DeadLetterEntries;
 }
 
@@ -34,7 +36,7 @@ export interface RemovableEntry extends PlacedEntry {
 
 /**
  * `count` and `purge` cover all waiting messages. `search` does so only with `BrokerTraits.canListWaiting`. With every
- * broker it goes on with the messages in the schedule, which `count` leaves out.
+ * broker it begins with the parked messages, and ends with those in the schedule, which `count` leaves out.
  */
 export interface WaitingMessages {
   count(): Promise<number>;
@@ -44,6 +46,22 @@ export interface WaitingMessages {
   readScheduled(most: number): Promise<readonly ListEntry[]>;
   /** Drops all waiting and scheduled messages. Claimed messages and dead letters stay. */
   purge(): Promise<void>;
+}
+
+/** The waiting messages that are sorted by key. */
+export interface ParkedMessages {
+  /** Undefined if the queue has no rules by key, and nothing is left of former ones. */
+  count(): Promise<ParkedCount | undefined>;
+  /** Reads in portions, and not beyond some 50,000 keys. */
+  keys(): Promise<KeyCounts>;
+}
+
+export interface ParkedCount {
+  readonly parked: number;
+  /** Since the queue got its rules. */
+  readonly merged: number;
+  /** Whether they have the size of `maxParked`, which only RabbitMQ heeds. */
+  readonly isFull: boolean;
 }
 
 export interface DeadLetterEntries extends QueueEntries {

@@ -1,5 +1,6 @@
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import type { NameCount, NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
+import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 
 export interface SearchOrder {
   /** `mark` is empty without `withMarks`. The name and the id are empty if the message does not say them. */
@@ -25,8 +26,9 @@ export interface FoundMessage {
   /** Counts from 1, at the moment at which the message was read. */
   readonly position: number;
   readonly isScheduled: boolean;
-  /** The commonest names before it. None for a scheduled message. */
+  /** The commonest names before it. None for a scheduled or a parked message. */
   readonly ahead: readonly NameCount[];
+  readonly parked?: ParkedFacts;
 }
 
 export interface SearchStep {

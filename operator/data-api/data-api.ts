@@ -11,6 +11,7 @@ import { Backlogs } from './contents/backlogs.ts';
 import { CanvasRuns } from './contents/canvas-runs.ts';
 import { DeadLetters } from './contents/dead-letters.ts';
 import type { HistoryDoor } from './contents/history-places.ts';
+import { KeyBacklogs } from './contents/key-backlogs.ts';
 import { ListedWorkflows } from './contents/listed-workflows.ts';
 import { ObjectlessDoor } from './contents/objectless-door.ts';
 import { PastWorkflows } from './contents/past-workflows.ts';
@@ -92,5 +93,6 @@ function servedResources(history: HistoryDoor & { readonly door: QueueDoor }): r
     new CanvasRuns(objectless),
     new CacheEntries(door),
   ];
-  return [...tasks, new Backlogs(door), ...ofRuns, ...trendResources(client, door), ...recordedTasks(client, contents)];
+  const counts = [new Backlogs(door), new KeyBacklogs(door)];
+  return [...tasks, ...counts, ...ofRuns, ...trendResources(client, door), ...recordedTasks(client, contents)];
 }

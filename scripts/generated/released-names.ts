@@ -4,7 +4,7 @@ import { resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
 import { connectionKeys } from '#core/connection/connection.ts';
 import { buildCustomResourceDefinition } from '#core/resources/crd/custom-resource-definition.ts';
 import { toOpenApiSchema, type OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
-import { backlogSchema } from '#core/resources/queue-contents/backlog.ts';
+import { backlogSchema, keyBacklogSchema } from '#core/resources/queue-contents/backlog.ts';
 import { canvasRunSchema } from '#core/resources/queue-contents/canvas-run.ts';
 import { deadLetterSchema } from '#core/resources/queue-contents/dead-letter.ts';
 import { pastWorkflowSchema } from '#core/resources/queue-contents/past-workflow.ts';
@@ -62,6 +62,7 @@ function dataApiFields(): readonly string[] {
     Backlog: backlogSchema,
     CanvasRun: canvasRunSchema,
     DeadLetter: deadLetterSchema,
+    KeyBacklog: keyBacklogSchema,
     PastWorkflow: pastWorkflowSchema,
     PoolCost: poolCostSchema,
     PoolTrend: poolTrendSchema,

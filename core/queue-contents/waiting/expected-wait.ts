@@ -3,8 +3,13 @@ import type { TaskQueue } from '../../resources/task-queue.ts';
 import { perSecondOf } from '../../traffic/queue-flow.ts';
 
 export interface PacedQueue {
-  readonly spec: Pick<TaskQueue['spec'], 'paused'>;
+  readonly spec: Pick<TaskQueue['spec'], 'paused' | 'perKey' | 'unique'>;
   readonly status?: Pick<NonNullable<TaskQueue['status']>, 'rateOut' | 'rateTaken' | 'waiting'> | undefined;
+}
+
+/** Whether its tasks may begin in another order than they came in. */
+export function isKeyed({ spec: { perKey, unique = [] } }: Pick<PacedQueue, 'spec'>): boolean {
+  return perKey !== undefined || unique.length > 0;
 }
 
 /** How long workers need for so many tasks at the pace of the last minute. Undefined if they take none, or nobody counts. */
@@ -24,7 +29,7 @@ export function expectedWaitSeconds(task: WaitingAt, queue: PacedQueue, nowMs: n
   const untilEta = Math.ceil((msOf(task.eta ?? '') - nowMs) / 1_000) || 0;
   // When it is due, a scheduled task goes behind all that wait.
   const tasks = task.isScheduled ? queue.status?.waiting : task.position;
-  if (tasks === undefined || queue.spec.paused === true) return undefined;
+  if (tasks === undefined || queue.spec.paused === true || (tasks > 0 && isKeyed(queue))) return undefined;
   if (tasks === 0) return untilEta > 0 ? untilEta : undefined;
   const seconds = secondsFor(tasks, queue);
   return seconds === undefined ? undefined : Math.max(seconds, untilEta);

@@ -1,4 +1,5 @@
 import { durationText } from '../../base/duration-text.ts';
+import type { Parked } from '../../resources/queue-contents/parked.ts';
 import type { QueuedTaskFields } from '../../resources/queue-contents/queued-task.ts';
 import type { NameCount } from './name-counts.ts';
 
@@ -20,14 +21,60 @@ export function waitText(seconds: number): string {
   return `about ${durationText((seconds < 60 ? Math.max(1, seconds) : Math.round(seconds / 60) * 60) * 1_000)}`;
 }
 
-export function aheadText({ ahead = [], position, scheduled }: QueuedTaskFields): string | undefined {
+/** `key "acme"`. One whose name the reader may not see is `a key`. */
+export function keyText({ line, key }: Pick<Parked, 'line' | 'key'>): string {
+  if (line === 'Key') return key === undefined ? 'a key' : `key "${key}"`;
+  return line === 'NoKey' ? 'the tasks without a key' : 'the unreadable tasks';
+}
+
+/** `"acme"`, for a table. The quotes tell a key from the words in brackets. */
+export function keyCell({ line, key }: Pick<Parked, 'line' | 'key'>): string {
+  if (line === 'Key') return key === undefined ? '(hidden)' : `"${key}"`;
+  return line === 'NoKey' ? '(no key)' : '(unreadable)';
+}
+
+const inLine = (parked: Parked): string =>
+  `${parked.ahead === 0 ? 'as the next' : `behind ${numberText(parked.ahead ?? 0)}`} of ${keyText(parked)}`;
+const soonest = ({ soonestSeconds = 0 }: Parked): string => `${waitText(soonestSeconds)} at the soonest`;
+
+const parkedWords: Readonly<Record<Parked['reason'], (parked: Parked) => string>> = {
+  Turn: (parked) => `for its turn, ${inLine(parked)}`,
+  MaxInFlight: (parked) =>
+    `for its key, ${inLine(parked)}: perKey.maxInFlight lets ${parked.limit ?? ''} run at once, and workers have ${parked.running ?? 0}`,
+  RateLimit: (parked) =>
+    `for its key, ${inLine(parked)}: perKey.rateLimit lets ${parked.limit ?? 'few'} begin, this one in ${soonest(parked)}`,
+  Debounce: (parked) => `for its debounce, which ends in ${soonest(parked)}`,
+  EqualTask: ({ survivor = '' }) => `for the end of the equal task ${survivor}`,
+  Merged: ({ survivor = '' }) => `for the outcome of task ${survivor}, into which it is merged`,
+  Outcome: () => 'for a worker to store the outcome of the task into which it is merged',
+};
+
+/** `for its turn, behind 12 of key "acme"` */
+export function parkedText(parked: Parked): string {
+  const words = parkedWords[parked.reason](parked);
+  return parked.ahead === undefined && parked.line === 'Key' ? `${words}, with ${keyText(parked)}` : words;
+}
+
+function aheadOfParked(parked: Parked): string {
+  if (parked.ahead !== undefined) return `${numberText(parked.ahead)} of ${keyText(parked)}`;
+  if (parked.reason === 'Debounce') return 'its debounce';
+  return `${parked.reason === 'EqualTask' ? 'the equal task' : 'merged into'} ${parked.survivor ?? 'a task that has ended'}`;
+}
+
+export function aheadText({ ahead = [], position, scheduled, parked }: QueuedTaskFields): string | undefined {
+  if (parked !== undefined) return aheadOfParked(parked);
   return scheduled === true || position === 1 ? undefined : namesText(ahead, position - 1);
 }
 
 /** `waits at place 5,800 of TaskQueue default, behind 5,000 nap, 799 echo; it begins in about 24m` */
 export function placeText(task: QueuedTaskFields): string {
-  const { queue, position, scheduled, eta, expectedWaitSeconds: seconds } = task;
+  const { queue, position, parked } = task;
   if (task.stray !== undefined) return `waits at place ${numberText(position)} of queue ${queue}`;
+  return parked === undefined ? placeInOrder(task) : `waits in TaskQueue ${queue} ${parkedText(parked)}`;
+}
+
+function placeInOrder(task: QueuedTaskFields): string {
+  const { queue, position, scheduled, eta, expectedWaitSeconds: seconds } = task;
   const ahead = aheadText(task);
   const where =
     scheduled === true

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { keyedFields } from './parked.ts';
 import { nameCounts } from './queued-task.ts';
 import { straySchema } from './stray.ts';
 
@@ -23,11 +24,18 @@ export const backlogSchema = z
       .min(1)
       .describe('How many of the next tasks were counted for tasks: all, or about 20,000.')
       .exactOptional(),
+    ...keyedFields,
     dead: z.int().min(0).describe('Dead letters.'),
     stray: straySchema.exactOptional(),
   })
   .describe(
     'The current counts of the TaskQueue with the same name. Delete this object to drop all waiting and scheduled tasks at once, without results. The TaskQueue and its dead letters stay.',
+  );
+
+export const keyBacklogSchema = backlogSchema
+  .omit({ tasks: true, counted: true, stray: true })
+  .describe(
+    'The current counts of the TaskQueue with the same name, with the names of its busiest keys. Keys are arguments of tasks, so this needs more rights than a Backlog. Lists have only the TaskQueues with perKey or unique.',
   );
 
 export type BacklogFields = z.output<typeof backlogSchema>;

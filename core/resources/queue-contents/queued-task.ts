@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { messageFields } from './dead-letter.ts';
+import { parkedSchema } from './parked.ts';
 import { straySchema } from './stray.ts';
 
 export const nameCounts = (description: string) =>
@@ -23,22 +24,23 @@ export const queuedTaskSchema = z
       .int()
       .min(1)
       .describe(
-        'The position of the task in the queue. Workers take position 1 next. Scheduled tasks come last, in the order in which they are due.',
+        'The position of the task in the queue. Workers take position 1 next, unless keys take turns. Scheduled tasks come last, in the order in which they are due.',
       ),
     scheduled: z
       .literal(true)
       .describe('Present if the task is in the schedule, where it waits for its eta.')
       .exactOptional(),
     ahead: nameCounts(
-      'The five commonest names among the tasks before this one. Absent if it is scheduled, or the first.',
+      'The five commonest names among the tasks before this one. Absent if it is scheduled, parked, or the first.',
     ),
     expectedWaitSeconds: z
       .int()
       .min(1)
       .describe(
-        'How long the task will probably wait from now on, if workers keep the pace of the last minute. Absent if they took no task in that time, if the queue is paused, or if workers outside WorkerPools serve it.',
+        'How long the task will probably wait from now on, if workers keep the pace of the last minute. Absent if they took no task in that time, if the queue is paused or has perKey or unique, or if workers outside WorkerPools serve it.',
       )
       .exactOptional(),
+    parked: parkedSchema.exactOptional(),
     stray: straySchema.exactOptional(),
     eta: z
       .string()

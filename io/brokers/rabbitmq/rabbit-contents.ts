@@ -14,7 +14,7 @@ export interface RabbitContentsPorts {
 }
 
 /**
- * What lies in a queue of RabbitMQ. Returned and scheduled messages wait in Redis, and only those can be read. Dead
+ * What lies in a queue of RabbitMQ. Parked, returned and scheduled messages wait in Redis, and only those can be read. Dead
  * letters are in Redis.
  */
 export function contentsOnRabbit(
@@ -22,7 +22,7 @@ export function contentsOnRabbit(
   queue: string,
 ): QueueContents {
   const keys = new BrokerKeys(prefix);
-  const { waiting: returned } = books.contentsOf(queue);
+  const { waiting: returned, parked } = books.contentsOf(queue);
   return {
     waiting: {
       count: async () => {
@@ -37,6 +37,7 @@ export function contentsOnRabbit(
         await returned.purge();
       },
     },
+    parked,
     // The leading operator sends the list `back` to RabbitMQ (`LeftMessages`).
     dead: deadLettersIn(client, keys.dead(queue), () => ({ list: keys.back, bell: undefined, routingKey: queue })),
   };

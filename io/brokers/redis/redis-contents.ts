@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
+import { ParkedContents } from '../key-lines/parked-contents.ts';
 import type { DeadLetterEntries, QueueContents } from '../queue-contents.ts';
 import { dropOldLetters, sendLetterAgain, type LetterTarget } from './dead-letters.ts';
 import { entriesOfLists } from './list-entries.ts';
@@ -9,26 +10,38 @@ import { RedisSchedule } from './redis-schedule.ts';
 import { withScheduled } from './scheduled-entries.ts';
 import { RedisSearch } from './waiting/redis-search.ts';
 
-/** What lies in the Redis lists of a queue. */
+/** What lies in the Redis lists of a queue, and in its lines by key. */
 export function contentsOnRedis(options: QueueListsOptions, queue: string): QueueContents {
   const { client, prefix } = options;
   const keys = new BrokerKeys(prefix);
   // The broker's own QueueLists may be a second behind. A purge would then miss the lists of a new application.
   const lists = new QueueLists(options);
   const filled = (): Promise<readonly string[]> => lists.filledListsOf(queue);
+  const parked = new ParkedContents(options, queue);
+  const hasParked = async (): Promise<boolean> => (await parked.size()) > 0;
+  const count = async (): Promise<number> => {
+    // Sent together, so that few messages are sorted between the two.
+    const [inLists, inLines] = await Promise.all([countMessages(client, await filled()), parked.size()]);
+    return inLists + inLines;
+  };
   const purge = async (): Promise<void> => {
+    await dropMessages(client, await filled());
+    if (!(await hasParked())) return;
+    await parked.purge();
+    // Parked messages return to the lists when the rules change.
     await dropMessages(client, await filled());
   };
   return {
     waiting: withScheduled(
       {
-        count: async () => countMessages(client, await filled()),
-        search: (order, from) => new RedisSearch({ client, prefix, queue, filled }, order, from),
+        count,
+        search: (order, from) => new RedisSearch({ client, prefix, queue, filled, hasParked }, order, from),
         purge,
       },
       new RedisSchedule({ client, prefix, lists }),
       queue,
     ),
+    parked,
     dead: deadLettersIn(client, keys.dead(queue), (priority) => ({
       list: lists.listFor(queue, priority),
       bell: keys.bell(queue),

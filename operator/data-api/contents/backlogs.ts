@@ -1,10 +1,12 @@
 import { defined } from '#core/base/defined.ts';
 import { isSelected } from '#core/queue-contents/selector.ts';
 import { backlogColumns, showBacklog, showStrayBacklog, type Backlog } from '#core/queue-contents/show-backlog.ts';
+import { busiestKeys } from '#core/queue-contents/waiting/busiest-keys.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
-import { backlogSchema } from '#core/resources/queue-contents/backlog.ts';
+import { backlogSchema, type BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import { strayLabel } from '#core/resources/queue-contents/stray.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { ParkedCount } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { strayQueues } from '../waiting/stray-queues.ts';
 import type { OpenQueue, QueueDoor } from './queue-door.ts';
@@ -37,13 +39,9 @@ export class Backlogs implements ServedResource<Backlog> {
       const all = strays.map((each) => showStrayBacklog(each.namespace, each.name, each.stray));
       return { items: all.filter(isWanted), warnings };
     }
-    const wanted = (await this.#door.list(namespace)).filter(({ metadata }) => {
-      const { name, namespace: home } = metadata;
-      const isNamed = isSelected({ 'metadata.name': name, 'metadata.namespace': home }, fields);
-      return isNamed && isSelected({ ...metadata.labels, queue: name }, labels);
-    });
+    const wanted = await selectedQueues(this.#door, { namespace, labels, fields });
     await this.#door.visit(wanted, warnings, async (queue, taskQueue) => {
-      items.push(await count(taskQueue, queue));
+      items.push(await countBacklog(taskQueue, queue));
       return false;
     });
     return { items, warnings };
@@ -52,30 +50,52 @@ export class Backlogs implements ServedResource<Backlog> {
   async get(ref: ObjectRef): Promise<Backlog | undefined> {
     const taskQueue = await this.#door.find(ref.namespace, ref.name);
     if (taskQueue === undefined) return undefined;
-    const queue = await this.#open(taskQueue);
-    return { ...(await count(taskQueue, queue)), ...(await countNames(queue)) };
+    const queue = await openOrFail(this.#door, taskQueue);
+    const keys = await countKeys(taskQueue, queue, { withNames: false });
+    return { ...(await countBacklog(taskQueue, queue)), ...(await countNames(queue)), ...keys };
   }
 
   async remove(ref: ObjectRef): Promise<boolean> {
     const taskQueue = await this.#door.find(ref.namespace, ref.name);
     if (taskQueue === undefined) return false;
-    const { contents } = await this.#open(taskQueue);
+    const { contents } = await openOrFail(this.#door, taskQueue);
     await contents.waiting.purge();
     return true;
   }
-
-  async #open(taskQueue: TaskQueue): Promise<OpenQueue> {
-    const opened = await this.#door.open(taskQueue);
-    if (opened.ok) return opened.value;
-    throw new ApiFailure('ServiceUnavailable', opened.error);
-  }
 }
 
-async function count(taskQueue: TaskQueue, { contents, wireName }: OpenQueue): Promise<Backlog> {
-  const [inBroker, scheduled, dead] = await Promise.all([
+export async function selectedQueues(
+  door: QueueDoor,
+  { namespace, labels, fields }: Pick<Selection, 'namespace' | 'labels' | 'fields'>,
+): Promise<readonly TaskQueue[]> {
+  return (await door.list(namespace)).filter(({ metadata }) => {
+    const { name, namespace: home } = metadata;
+    const isNamed = isSelected({ 'metadata.name': name, 'metadata.namespace': home }, fields);
+    return isNamed && isSelected({ ...metadata.labels, queue: name }, labels);
+  });
+}
+
+export async function openOrFail(door: QueueDoor, taskQueue: TaskQueue): Promise<OpenQueue> {
+  const opened = await door.open(taskQueue);
+  if (opened.ok) return opened.value;
+  throw new ApiFailure('ServiceUnavailable', opened.error);
+}
+
+export async function countKeys(
+  { spec }: TaskQueue,
+  { contents }: OpenQueue,
+  { withNames }: { readonly withNames: boolean },
+): Promise<ReturnType<typeof busiestKeys>> {
+  return spec.perKey === undefined ? {} : busiestKeys(await contents.parked.keys(), withNames);
+}
+
+export async function countBacklog(taskQueue: TaskQueue, queue: OpenQueue): Promise<Backlog> {
+  const { contents, wireName } = queue;
+  const [inBroker, scheduled, dead, parked] = await Promise.all([
     contents.waiting.count(),
     contents.waiting.countScheduled(),
     contents.dead.count(),
+    contents.parked.count(),
   ]);
   const held = taskQueue.status?.held;
   return showBacklog(taskQueue, {
@@ -84,7 +104,18 @@ async function count(taskQueue: TaskQueue, { contents, wireName }: OpenQueue): P
     ...defined({ held }),
     scheduled,
     dead,
+    ...(parked && keyedCounts(parked, inBroker, queue)),
   });
+}
+
+function keyedCounts(
+  { parked, merged, isFull }: ParkedCount,
+  inBroker: number,
+  { connection }: OpenQueue,
+): Pick<BacklogFields, 'parked' | 'merged' | 'beyondMaxParked'> {
+  // The messages of a broker that shows them are in Redis already, so no bound keeps them out.
+  const isBound = isFull && !connection.broker.traits.canListWaiting && inBroker > parked;
+  return { parked, merged, ...(isBound ? { beyondMaxParked: inBroker - parked } : {}) };
 }
 
 async function countNames({ contents }: OpenQueue): Promise<Pick<Backlog, 'tasks' | 'counted'>> {

@@ -15,16 +15,25 @@ export interface Searched {
 
 /** What a list of waiting tasks has not looked at in a queue, in sentences. */
 export async function gapsOf(searched: Searched, choice: WaitingChoice): Promise<readonly string[]> {
-  const { name, connection, contents } = searched.queue;
-  const { traits } = connection.broker;
+  const { name, contents } = searched.queue;
   const [waiting, scheduled] = await Promise.all([contents.waiting.count(), contents.waiting.countScheduled()]);
-  const hidden = `TaskQueue ${name} cannot be searched: ${traits.name} shows nobody the messages that wait; kubectl get backlogs counts them`;
-  if (choice.isSearch)
-    return [...(traits.canListWaiting || waiting === 0 ? [] : [hidden]), ...unseenIn(searched, choice, scheduled)];
-  if (!traits.canListWaiting) return [hidden];
-  if (waiting + scheduled <= MOST_OF_QUEUE) return [];
+  const hidden = await hiddenIn(searched.queue, waiting);
+  if (choice.isSearch) return [...(waiting === 0 ? [] : hidden), ...unseenIn(searched, choice, scheduled)];
+  if (hidden.length > 0 || waiting + scheduled <= MOST_OF_QUEUE) return hidden;
   const way = '-l task=NAME and --field-selector taskId=ID search all of them';
   return [`TaskQueue ${name}: these are the first ${MOST_OF_QUEUE} of ${waiting + scheduled}; ${way}`];
+}
+
+/** Parked messages are in Redis with every broker. */
+async function hiddenIn({ name, connection, contents }: OpenQueue, waiting: number): Promise<readonly string[]> {
+  const { traits } = connection.broker;
+  if (traits.canListWaiting) return [];
+  const count = await contents.parked.count();
+  const shows = `${traits.name} shows nobody the messages that wait`;
+  if (count === undefined) return [`TaskQueue ${name} cannot be searched: ${shows}; kubectl get backlogs counts them`];
+  if (waiting <= count.parked) return [];
+  const why = count.isFull ? 'because its maxParked is reached' : 'and are not parked yet';
+  return [`TaskQueue ${name}: ${numberText(waiting - count.parked)} of its tasks stay in ${traits.name} ${why}; ${shows}`];
 }
 
 function unseenIn({ queue, taskQueue, search }: Searched, choice: WaitingChoice, scheduled: number): readonly string[] {

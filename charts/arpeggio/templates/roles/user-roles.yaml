@@ -54,7 +54,7 @@ rules:
     resources: [runningtasks]
     verbs: [get, delete]
   - apiGroups: [data.arpeggio.dev]
-    resources: [taskattempts, taskfailures, taskresults, workflowtasks]
+    resources: [keybacklogs, taskattempts, taskfailures, taskresults, workflowtasks]
     verbs: [get, list]
   - apiGroups: [data.arpeggio.dev]
     resources: [backlogs, cacheentries]

@@ -1,6 +1,6 @@
--- What both searches do with the messages that they have read. ARGV: the prefix of the keys, the queue, the two parts of
+-- What all searches do with the messages that they have read. ARGV: the prefix of the keys, the queue, the two parts of
 -- the cursor, 1 for marks in the lines, the name of a drop or nothing, the most messages to hand over, the wanted lines.
--- KEYS: the lists whose messages come before these.
+-- KEYS: the lists whose messages come before these, as the parked ones do.
 local queue, withMarks, dropName, room = ARGV[2], ARGV[5] == '1', ARGV[6], tonumber(ARGV[7])
 local PAGE, pageBytes = 1000, 1024 * 1024
 local function mark(text)
@@ -51,7 +51,7 @@ local function hold(text)
   if redis.call('RPUSH', drops .. ':' .. dropName, kept) == 1 then redis.call('ZADD', drops, redis.call('TIME')[1], dropName) end
 end
 local function countBefore(first)
-  local count = 0
+  local count = redis.call('HLEN', ARGV[1] .. 'LINES_KEY' .. queue .. '$texts')
   for i = first, #KEYS do count = count + redis.call('LLEN', KEYS[i]) end
   return count
 end

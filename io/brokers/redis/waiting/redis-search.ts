@@ -4,13 +4,15 @@ import type { Redis } from 'ioredis';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
+import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
-import { scheduleFunctionsLua, searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
+import { scheduleFunctionsLua, searchParkedLua, searchQueueLua, searchScheduleLua } from '../../lua-scripts.ts';
 import type { FoundMessage, SearchOrder, SearchPlace, SearchStep, WaitingSearch } from '../../waiting-search.ts';
 import { answered } from '../answered.ts';
 import { dropNamed } from './drops.ts';
 
 const searchQueue = redisScript(searchQueueLua);
+const searchParked = redisScript(searchParkedLua);
 const searchSchedule = redisScript(`local prefix = ARGV[1]${scheduleFunctionsLua}${searchScheduleLua}`);
 
 /** The names in a place take so many characters at most, because a place travels in a URL. */
@@ -22,9 +24,10 @@ export interface SearchedQueue {
   readonly queue: string;
   /** The lists that have messages at present, the most urgent first. */
   readonly filled: () => Promise<readonly string[]>;
+  readonly hasParked: () => Promise<boolean>;
 }
 
-type Entry = readonly [offset: number, mark: string, bytes: number, head: string, tail?: string];
+type Entry = readonly [offset: number, mark: string, bytes: number, head: string, tail?: string | null, facts?: string];
 type Cursor = readonly [number: number, mark: string];
 type Page = readonly [...Cursor, passed: number, before: number, lines: string, Entry[], stayed: number, isEnd: number];
 
@@ -33,13 +36,13 @@ interface Trail {
   names: NameCounts;
 }
 
-/** Stands for the schedule among the names of lists. */
-const schedule = '';
+/** These stand for the schedule and for the parked messages among the names of lists. */
+const [schedule, parked] = ['', '\n'];
 const beginning: SearchPlace = { stage: 0, done: [], trails: [] };
 
 /**
- * Goes through the lists of a queue, its schedule, and then what has come to the lists since. So it also finds a message
- * that moves between the two meanwhile. No call to Redis covers more than a thousand messages.
+ * Goes through the parked messages of a queue, its lists, its schedule, and then what has come to the first two since. So
+ * it also finds a message that moves between them meanwhile. No call to Redis covers more than a thousand messages.
  */
 export class RedisSearch implements WaitingSearch {
   readonly #queue: SearchedQueue;
@@ -48,6 +51,7 @@ export class RedisSearch implements WaitingSearch {
   #stage: number;
   /** Undefined before the stage has begun. */
   #lists: readonly string[] | undefined;
+  #hasParked = false;
   /** What was read to its end in this stage. */
   #done: readonly string[];
 
@@ -75,7 +79,7 @@ export class RedisSearch implements WaitingSearch {
     if (look === undefined) return { found: [], looked: 0, stayed: 0 };
     const wanted = linesOf(look).filter((line) => this.#order.matches(partsOf(line)));
     if (wanted.length === 0) return this.#pass(list, look);
-    if (list !== schedule) this.#trailOf(list).cursor = [look[2], this.#trailOf(list).cursor[1]];
+    if (list !== schedule && list !== parked) this.#trailOf(list).cursor = [look[2], this.#trailOf(list).cursor[1]];
     return this.#fetch(list, { wanted: wanted.slice(0, room), room, look });
   }
 
@@ -98,8 +102,10 @@ export class RedisSearch implements WaitingSearch {
 
   async #nextList(): Promise<string | undefined> {
     while (this.#stage < 3) {
-      this.#lists ??= await this.#queue.filled();
-      const next = (this.#stage === 1 ? [schedule] : this.#lists).find((list) => !this.#done.includes(list));
+      if (this.#lists === undefined)
+        [this.#lists, this.#hasParked] = await Promise.all([this.#queue.filled(), this.#queue.hasParked()]);
+      const stages = [[...(this.#hasParked ? [parked] : []), ...this.#lists], [schedule], [...this.#lists, parked]];
+      const next = stages[this.#stage]?.find((list) => !this.#done.includes(list));
       if (next !== undefined) return next;
       [this.#stage, this.#done, this.#lists] = [this.#stage + 1, [], undefined];
     }
@@ -108,17 +114,20 @@ export class RedisSearch implements WaitingSearch {
 
   /** Undefined while the last message that was read has moved and is not found again. */
   async #call(list: string, wanted: readonly string[], { room = 1, name = '' } = {}): Promise<Page | undefined> {
-    const { client, prefix, queue } = this.#queue;
+    const { prefix, queue } = this.#queue;
     const trail = this.#trailOf(list);
     const args = [prefix, queue, ...trail.cursor, Number(this.#order.withMarks === true), name, room, ...wanted];
-    const call =
-      list === schedule
-        ? searchSchedule.run(client, this.#lists ?? [], args)
-        : searchQueue.run(client, [list, ...this.#before(list)], args);
-    const reply = (await answered(call)) as Page | Cursor;
+    const reply = (await answered(this.#run(list, args))) as Page | Cursor;
     if (reply.length !== 2) return reply;
     trail.cursor = reply;
     return undefined;
+  }
+
+  #run(list: string, args: readonly (string | number)[]): Promise<unknown> {
+    const { client } = this.#queue;
+    if (list === schedule) return searchSchedule.run(client, this.#lists ?? [], args);
+    if (list === parked) return searchParked.run(client, [], args);
+    return searchQueue.run(client, [list, ...this.#before(list)], args);
   }
 
   /** Moves the cursor behind a page, and counts its names. */
@@ -137,10 +146,13 @@ export class RedisSearch implements WaitingSearch {
     return { found, looked: lines.length, stayed };
   }
 
-  #foundOf(list: string, [, mark, bytes, head, tail]: Entry, position: number): FoundMessage {
-    const entry = { mark, bytes, head, tail };
+  #foundOf(list: string, [, mark, bytes, head, tail, facts]: Entry, position: number): FoundMessage {
+    const entry = { mark, bytes, head, tail: tail ?? undefined };
     if (list === schedule) return { entry, position, isScheduled: true, ahead: [] };
-    const names = NameCounts.sumOf([...this.#before(list), list].map((each) => this.#trailOf(each).names));
+    // Keys take turns, so the messages that came earlier need not be ahead.
+    if (facts !== undefined)
+      return { entry, position, isScheduled: false, ahead: [], parked: JSON.parse(facts) as ParkedFacts };
+    const names = NameCounts.sumOf([parked, ...this.#before(list), list].map((each) => this.#trailOf(each).names));
     return { entry, position, isScheduled: false, ahead: names.fewOf(position - 1) };
   }
 

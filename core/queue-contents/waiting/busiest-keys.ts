@@ -1,0 +1,38 @@
+import type { BacklogFields } from '../../resources/queue-contents/backlog.ts';
+import type { BusyKey } from '../../resources/queue-contents/parked.ts';
+import { shownKey } from './parked-facts.ts';
+
+export interface KeyCount extends Pick<BusyKey, 'waiting' | 'running' | 'merged'> {
+  /** As it is stored (`open-lines.lua`). */
+  readonly key: string;
+}
+
+export interface KeyCounts {
+  readonly keys: readonly KeyCount[];
+  readonly isWhole: boolean;
+}
+
+const MOST_KEYS = 20;
+
+/** The keys with the most tasks. Keys are data of users, so only `withNames` names them. */
+export function busiestKeys(
+  { keys, isWhole }: KeyCounts,
+  withNames: boolean,
+): Pick<BacklogFields, 'keys' | 'hasMoreKeys' | 'busiestKeys'> {
+  const isKey = ({ key }: KeyCount): boolean => key.startsWith('=');
+  const named = keys.filter(isKey).sort(busiestFirst);
+  const shown = [...named.slice(0, MOST_KEYS), ...keys.filter((each) => !isKey(each))].sort(busiestFirst);
+  return {
+    keys: named.length,
+    ...(isWhole ? {} : { hasMoreKeys: true }),
+    busiestKeys: shown.map(({ key, ...counts }) => ({
+      ...(withNames ? shownKey(key) : { line: shownKey(key).line }),
+      ...counts,
+    })),
+  };
+}
+
+function busiestFirst(one: KeyCount, other: KeyCount): number {
+  const byTasks = other.waiting + other.running - one.waiting - one.running;
+  return byTasks || other.waiting - one.waiting || other.merged - one.merged || (one.key < other.key ? -1 : 1);
+}

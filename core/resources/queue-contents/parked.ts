@@ -1,0 +1,63 @@
+import { z } from 'zod';
+
+const count = () => z.int().min(0);
+
+const keyFields = {
+  line: z
+    .enum(['Key', 'NoKey', 'Unreadable'])
+    .describe(
+      'Key: the messages have a key. NoKey: they have nothing at the path of perKey. Unreadable: their arguments cannot be read, and they count as one key.',
+    ),
+  key: z
+    .string()
+    .describe('The key, as within the quotes of JSON. A long one is cut. Backlogs leave it out.')
+    .exactOptional(),
+};
+
+export const parkedSchema = z
+  .strictObject({
+    reason: z
+      .enum(['Turn', 'MaxInFlight', 'RateLimit', 'Debounce', 'EqualTask', 'Merged', 'Outcome'])
+      .describe(
+        'Turn: no limit of its key holds it. MaxInFlight and RateLimit: that limit of perKey does. Debounce: it waits for quiet. EqualTask: it begins after the survivor. Merged: it gets the outcome of the survivor. Outcome: the survivor has ended, and a worker has to store that for this task.',
+      ),
+    ...keyFields,
+    ahead: count().describe('How many tasks of its key begin before it.').exactOptional(),
+    running: count().describe('How many tasks of its key workers have.').exactOptional(),
+    limit: z.string().describe('The value of the limit that holds it.').exactOptional(),
+    survivor: z.string().describe('The id of the equal task for which it waits.').exactOptional(),
+    soonestSeconds: count().describe('Its rate or debounce holds it at least so much longer.').exactOptional(),
+  })
+  .describe('Present if the task is sorted by key, in a TaskQueue with perKey or unique: what it waits for.');
+
+export type Parked = z.output<typeof parkedSchema>;
+
+const busyKeySchema = z
+  .strictObject({
+    ...keyFields,
+    waiting: count().describe('Its parked tasks, merged ones included.'),
+    running: count().describe('Its tasks that workers have.'),
+    merged: count().describe('Those of its waiting tasks that are merged into another.'),
+  })
+  .describe('The tasks of one key.');
+
+export type BusyKey = z.output<typeof busyKeySchema>;
+
+/** What a backlog says of a queue with `perKey` or `unique`. */
+export const keyedFields = {
+  parked: count()
+    .describe('How many of the waiting tasks are sorted by key. Absent if the queue has neither perKey nor unique.')
+    .exactOptional(),
+  merged: count().describe('How many calls were merged into others since the queue got its rules.').exactOptional(),
+  beyondMaxParked: count()
+    .describe('Tasks that stay in RabbitMQ, unsorted, because maxParked is reached. Absent if it is not.')
+    .exactOptional(),
+  keys: count()
+    .describe('How many keys have waiting or running tasks. Absent without perKey, and in lists of backlogs.')
+    .exactOptional(),
+  hasMoreKeys: z.literal(true).describe('Present if there are too many keys to count them all.').exactOptional(),
+  busiestKeys: z
+    .array(busyKeySchema)
+    .describe('The 20 keys with the most tasks, and in any case the tasks without a key and the unreadable ones.')
+    .exactOptional(),
+};

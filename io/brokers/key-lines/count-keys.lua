@@ -1,0 +1,46 @@
+-- Counts the messages of some keys of a queue.
+--
+-- ARGV: the prefix of the keys, the queue, and from the second call on the cursors that the call before returned.
+-- Returns the cursors, of which `-` has ended; `[key, messages in its line, running]` for some keys; and
+-- `[name, key, survivors outside of the line, merged messages]` for some calls. A key or a call may come twice.
+
+--include read-parked.lua
+
+local PORTION, SAMPLES, SAMPLE_BYTES = 100, 32, 1024 * 1024
+local parked = openParked(ARGV[1], ARGV[2])
+local base, call = parked.lines.base, redis.call
+local cursors, keys, calls, seen = {}, {}, {}, {}
+
+local function countKey(key)
+  if not seen[key] then keys[#keys + 1] = {key, call('ZCARD', base .. 'line$' .. key), parked.runningOf(key)} end
+  seen[key] = true
+end
+
+local function countCall(name, text)
+  local group = cjson.decode(text)
+  local function mergedInto(survivor) return survivor and call('ZCARD', base .. 'merged$' .. survivor.merged) or 0 end
+  local outside, merged = group.waiting and not group.waiting.isLined and 1 or 0, mergedInto(group.waiting) + mergedInto(group.running)
+  if outside + merged > 0 then calls[#calls + 1] = {name, group.key, outside, merged} end
+end
+
+-- A scan may miss a key that changes its seat meanwhile. Those with many messages are found by their messages too.
+if not ARGV[3] then
+  countKey('')
+  countKey('?')
+  local count, bytes = call('ZCARD', base .. 'order'), 0
+  for at = 0, count - 1, math.max(1, math.ceil(count / SAMPLES)) do
+    if bytes > SAMPLE_BYTES then break end
+    local entry = parked.lines.entryOf(call('ZRANGE', base .. 'order', at, at)[1])
+    countKey(entry.key)
+    bytes = bytes + #entry.text
+  end
+end
+
+for at, name in ipairs({'newcomers', 'turns', 'full', 'later', 'running', 'calls'}) do
+  local cursor = ARGV[2 + at] or '0'
+  local page = cursor == '-' and {'0', {}} or call(at <= 4 and 'ZSCAN' or 'HSCAN', base .. name, cursor, 'COUNT', PORTION)
+  local count = name == 'calls' and countCall or countKey
+  for each = 1, #page[2], 2 do count(page[2][each], page[2][each + 1]) end
+  cursors[at] = page[1] == '0' and '-' or page[1]
+end
+return {cursors, keys, calls}

@@ -1,0 +1,62 @@
+import type { Redis } from 'ioredis';
+import type { KeyCount, KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
+import { redisScript } from '../../redis/redis-script.ts';
+import { BrokerKeys } from '../broker-keys.ts';
+import { countKeysLua, countParkedLua, purgeParkedLua } from '../lua-scripts.ts';
+import type { ParkedCount, ParkedMessages } from '../queue-contents.ts';
+import { answered } from '../redis/answered.ts';
+
+const [countParked, countKeys] = [redisScript(countParkedLua), redisScript(countKeysLua)];
+const purgeParked = redisScript(purgeParkedLua);
+
+/** One call reads about a hundred keys of each kind, and pages ask again and again. */
+const MOST_CALLS = 500;
+
+type KeyPage = readonly [
+  cursors: readonly string[],
+  keys: readonly (readonly [key: string, lined: number, running: number])[],
+  calls: readonly (readonly [name: string, key: string, outside: number, merged: number])[],
+];
+
+/** The parked messages of one queue, for people who look at them or clear them. Methods throw `BrokerUnavailable`. */
+export class ParkedContents implements ParkedMessages {
+  readonly #client: Redis;
+  readonly #place: readonly [prefix: string, queue: string];
+
+  constructor({ client, prefix }: { readonly client: Redis; readonly prefix: string }, queue: string) {
+    [this.#client, this.#place] = [client, [prefix, queue]];
+  }
+
+  /** The number alone, which takes no script. */
+  size(): Promise<number> {
+    const [prefix, queue] = this.#place;
+    return answered(this.#client.hlen(`${new BrokerKeys(prefix).lines(queue)}texts`));
+  }
+
+  async count(): Promise<ParkedCount | undefined> {
+    const found = (await answered(countParked.run(this.#client, [], this.#place))) as [number, number, number] | null;
+    return found === null ? undefined : { parked: found[0], merged: found[1], isFull: found[2] === 1 };
+  }
+
+  async keys(mostCalls = MOST_CALLS): Promise<KeyCounts> {
+    const [keys, calls] = [new Map<string, KeyCount>(), new Map<string, KeyPage[2][number]>()];
+    let [cursors, isWhole]: [readonly string[], boolean] = [[], false];
+    for (let made = 0; made < mostCalls && !isWhole; made += 1) {
+      const page = (await answered(countKeys.run(this.#client, [], [...this.#place, ...cursors]))) as KeyPage;
+      for (const [key, waiting, running] of page[1]) keys.set(key, { key, waiting, running, merged: 0 });
+      for (const each of page[2]) calls.set(each[0], each);
+      [cursors, isWhole] = [page[0], page[0].every((cursor) => cursor === '-')];
+    }
+    for (const [, key, outside, merged] of calls.values()) {
+      const before = keys.get(key) ?? { key, waiting: 0, running: 0, merged: 0 };
+      keys.set(key, { ...before, waiting: before.waiting + outside + merged, merged: before.merged + merged });
+    }
+    return { keys: [...keys.values()].filter(({ waiting, running }) => waiting + running > 0), isWhole };
+  }
+
+  /** Removes those that are parked now. */
+  async purge(): Promise<void> {
+    for (let upTo: readonly number[] = []; upTo[0] !== 0;)
+      upTo = [Number(await answered(purgeParked.run(this.#client, [], [...this.#place, ...upTo])))];
+  }
+}

@@ -1,0 +1,63 @@
+-- For scripts that show people what is in the lines of a queue. Nothing in here changes them.
+
+--include open-lines.lua
+
+local function openParked(prefix, queue)
+  local call, format, RANK = redis.call, string.format, 2 ^ 44
+  local rule, time = call('HGET', prefix .. 'RULES_KEY', queue), call('TIME')
+  local lines = openLines(prefix, queue, rule, time)
+  local base, nowUs = lines.base, time[1] * 1000000 + time[2]
+  local most, every = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ %d (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  local parked = {lines = lines, hasRules = hasKeyRules(rule)}
+
+  -- The next marks after a score, of one rank, whose numbers of arrival are above `low` and at most `high`. Each is followed
+  -- by its score.
+  function parked.marksAfter(score, low, high, mostMarks)
+    while true do
+      local first = call('ZRANGEBYSCORE', base .. 'order', format('(%d', score), '+inf', 'WITHSCORES', 'LIMIT', 0, 1)
+      if not first[1] then return {} end
+      local start = first[2] - first[2] % RANK
+      local from, to = format('(%d', math.max(score, start + low)), format('%d', start + high)
+      local marks = call('ZRANGEBYSCORE', base .. 'order', from, to, 'WITHSCORES', 'LIMIT', 0, mostMarks)
+      if marks[1] then return marks end
+      score = start + RANK - 1
+    end
+  end
+
+  function parked.runningOf(key) return tonumber(call('HGET', base .. 'running', key) or 0) end
+
+  local function inLine(key, ahead)
+    local running = parked.runningOf(key)
+    local facts = {reason = 'Turn', ahead = ahead, running = running}
+    if key == '' then return facts end
+    local startUs = every > 0 and (tonumber(call('ZSCORE', base .. 'started', key)) or 0) + every or 0
+    if most > 0 and running >= most then
+      facts.reason, facts.maxInFlight = 'MaxInFlight', most
+    elseif startUs > nowUs then
+      facts.reason, facts.soonestMs = 'RateLimit', (startUs - nowUs + ahead * every) / 1000
+    end
+    return facts
+  end
+
+  local function inGroup(entry)
+    local group = cjson.decode(entry.call and call('HGET', base .. 'calls', entry.call) or '{}')
+    local waiting, running = group.waiting, group.running
+    local function has(survivor) return survivor and call('ZSCORE', base .. 'merged$' .. survivor.merged, entry.mark) end
+    if waiting and waiting.mark == entry.mark then
+      return running and {reason = 'EqualTask', survivor = running.id} or {reason = 'Debounce', soonestMs = waiting.dueAt - nowUs / 1000}
+    end
+    if has(waiting) then return {reason = 'Merged', survivor = string.match(waiting.mark, '^[^\n]*')} end
+    return has(running) and {reason = 'Merged', survivor = running.id} or {reason = 'Outcome'}
+  end
+
+  -- What a message waits for, as the JSON of `ParkedFacts`.
+  function parked.factsOf(entry)
+    local ahead = call('ZRANK', base .. 'line$' .. entry.key, entry.mark)
+    local facts = ahead and inLine(entry.key, ahead) or inGroup(entry)
+    facts.key = entry.key
+    return cjson.encode(facts)
+  end
+
+  return parked
+end

@@ -1,0 +1,44 @@
+import { keyBacklogColumns, type KeyBacklog } from '#core/queue-contents/show-backlog.ts';
+import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
+import { keyBacklogSchema } from '#core/resources/queue-contents/backlog.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import { countBacklog, countKeys, openOrFail, selectedQueues } from './backlogs.ts';
+import type { OpenQueue, QueueDoor } from './queue-door.ts';
+import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
+
+/** `kubectl get keybacklogs`: the busiest keys by name. It is a kind of its own because Kubernetes gives rights by kind. */
+export class KeyBacklogs implements ServedResource<KeyBacklog> {
+  readonly kind = 'KeyBacklog';
+  readonly plural = 'keybacklogs';
+  readonly singular = 'keybacklog';
+  readonly shortNames = [];
+  readonly verbs = ['get', 'list'] as const;
+  readonly schema = toOpenApiSchema(keyBacklogSchema);
+  readonly columns = keyBacklogColumns;
+  readonly #door: QueueDoor;
+
+  constructor(door: QueueDoor) {
+    this.#door = door;
+  }
+
+  async list(selection: Selection): Promise<Page<KeyBacklog>> {
+    const [items, warnings]: [KeyBacklog[], string[]] = [[], []];
+    const wanted = (await selectedQueues(this.#door, selection)).filter(isKeyed);
+    await this.#door.visit(wanted, warnings, async (queue, taskQueue) => {
+      items.push(await count(taskQueue, queue));
+      return false;
+    });
+    return { items, warnings };
+  }
+
+  async get({ namespace, name }: ObjectRef): Promise<KeyBacklog | undefined> {
+    const taskQueue = await this.#door.find(namespace, name);
+    return taskQueue && count(taskQueue, await openOrFail(this.#door, taskQueue));
+  }
+}
+
+async function count(taskQueue: TaskQueue, queue: OpenQueue): Promise<KeyBacklog> {
+  const keys = await countKeys(taskQueue, queue, { withNames: true });
+  return { ...(await countBacklog(taskQueue, queue)), ...keys, kind: 'KeyBacklog' };
+}
