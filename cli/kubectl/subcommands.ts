@@ -191,6 +191,13 @@ const fleet: readonly Subcommand[] = [
     load: async () => (await import('./fleet/queues.ts')).showQueues,
   },
   {
+    usage: 'keys [queues...]',
+    summary: 'show the busiest keys of queues with perKey, and how many calls unique has merged',
+    options: [output],
+    names: 'queue',
+    load: async () => (await import('./fleet/keys.ts')).showKeys,
+  },
+  {
     usage: 'pools [names...]',
     summary: 'show the pods of each pool, how busy they are, and which pool is too small',
     options: [output],
@@ -219,7 +226,7 @@ const fleet: readonly Subcommand[] = [
   },
   {
     usage: 'unschedule [queues...]',
-    summary: 'return messages that wait for their eta to their queues, before Arpeggio is removed; default: all queues',
+    summary: 'before Arpeggio is removed: return scheduled and parked messages to their queues, and remove perKey and unique; default: all queues',
     options: [],
     names: 'queue',
     load: async () => (await import('./fleet/unschedule.ts')).unschedule,

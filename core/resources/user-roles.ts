@@ -26,6 +26,7 @@ export const userRoles: readonly (readonly [role: string, resource: string, verb
   ['edit', 'deadletters', 'get list patch delete deletecollection'],
   ['edit', 'queuedtasks', 'get list delete deletecollection'],
   ['edit', 'runningtasks', 'get delete'],
+  ['edit', 'keybacklogs', 'get list'],
   ['edit', 'taskattempts', 'get list'],
   ['edit', 'taskfailures', 'get list'],
   ['edit', 'taskresults', 'get list'],

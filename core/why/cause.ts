@@ -1,6 +1,7 @@
 import { inFlightLimit, placesOfEarlyTasks, rateLimit } from './queue-limits.ts';
 import { canvasBound } from './canvas-bound.ts';
 import { appendCommand, pluginCommand } from './commands.ts';
+import { keyHold } from './key-waits.ts';
 import { placeOf, poolsByQueue, queuesByPlace } from './look-up.ts';
 import { faultCause, poolStop, poolStops } from './pool-stop.ts';
 import { fullPool, hasRoom, slotsText, startingPods } from './pool-room.ts';
@@ -18,7 +19,7 @@ export function causeIn(queue: QueueSeen, around: Surroundings): Cause {
   const serving = poolsServing(queue, around);
   if (serving === undefined || serving.length === 0) return withoutPools(queue, around);
   const able = serving.filter((pool) => poolStop(pool, around) === undefined);
-  if (able.length > 0) return inFlightLimit(queue) ?? paceOf(queue, able, around);
+  if (able.length > 0) return keyHold(queue, false) ?? inFlightLimit(queue) ?? paceOf(queue, able, around);
   const stops = serving.flatMap((pool) => poolStop(pool, around) ?? []);
   // A pool that somebody has stopped is the quicker way out than a broken one.
   return stops.reduce((best, stop) => (best.cause === 'PoolBroken' && stop.cause !== 'PoolBroken' ? stop : best));
@@ -81,7 +82,7 @@ function withoutPools(queue: QueueSeen, around: Surroundings): Cause {
         : `kubectl arpeggio pools -n ${namespace}`,
     };
   }
-  if (around.pools === undefined) return inFlightLimit(queue) ?? unknown('no WorkerPool can be seen');
+  if (around.pools === undefined) return keyHold(queue, false) ?? inFlightLimit(queue) ?? unknown('no WorkerPool can be seen');
   return unknown(`no WorkerPool serves TaskQueue ${name}, but a Celery worker outside of pools may`);
 }
 
@@ -109,6 +110,7 @@ function inSpiteOfRoom(queue: QueueSeen, pool: PoolSeen): Cause {
   const { rateOut = '0/m' } = queue.status ?? {};
   const room = `WorkerPool ${pool.metadata.name} has ${slotsText(pool)}`;
   return (
+    keyHold(queue, true) ??
     placesOfEarlyTasks(queue) ??
     (rateOut === '0/m' ? unknown(room) : { cause: 'Backlog', sentence: `workers take ${rateOut}, and ${room}` })
   );

@@ -57,10 +57,15 @@ function waitOf(row: Row, around: Surroundings): Cause | undefined {
   if (row.waitsFor !== undefined) return sameCallIn(row.waitsFor);
   const queue = queueNamed(row.queue, around);
   if (queue === undefined) return unseen(row, around);
-  const cause = causeIn(queue, around);
+  const cause = causeOfStep(row, queue, around);
   if (row.state === 'Held' || waitingIn(queue) !== 0) return cause;
   // A task that was sent a moment ago is not counted yet.
   return (holdsUp(cause) || cause.cause === 'PodsStarting') && inFlightOf(queue) === 0 ? cause : undefined;
+}
+
+function causeOfStep({ taskId }: Row, queue: QueueSeen, around: Surroundings): Cause {
+  const [cause, { heldTask }] = [causeIn(queue, around), around];
+  return heldTask === undefined || heldTask.taskId !== taskId || holdsUp(cause) ? cause : heldTask.cause;
 }
 
 function ofMap(row: Row, { running = 0, held = 0 }: WorkflowStatus, around: Surroundings): Whereabouts {

@@ -41,7 +41,7 @@ function tooSmall(pool: PoolSeen, around: Surroundings): readonly Trouble[] {
   return [troubleOf(behind(tasksWait(waiting), first.cause), first.cause.sentence)];
 }
 
-const ofQueues: ReadonlySet<string> = new Set(['QueuePaused', 'RateLimit', 'MaxInFlight']);
+const ofQueues: ReadonlySet<string> = new Set(['QueuePaused', 'RateLimit', 'MaxInFlight', 'KeyLimit', 'EqualCall']);
 
 /** A pause or a limit of a queue asks for no pods, so the pool itself knows of no work. */
 function heldByQueue(pool: PoolSeen, around: Surroundings): Why | undefined {

@@ -23,11 +23,12 @@ const happened: Readonly<Record<TaskAttemptState, string>> = {
 export function whyAttempt(attempt: TaskAttemptFields, namespace: string): Why {
   const { task, taskId, state, pod, endTime, error } = attempt;
   const where = `${pod === undefined ? '' : ` in pod ${pod}`}${endTime === undefined ? '' : ` at ${endTime}`}`;
-  const sentence = [`${task} ${taskId} ${happened[state]}${where}`, error, adviceFor(attempt)]
+  const into = attempt.mergedInto === undefined ? happened[state] : `was merged into ${attempt.mergedInto}, and got its outcome`;
+  const sentence = [`${task} ${taskId} ${into}${where}`, error, adviceFor(attempt)]
     .filter((part) => part !== undefined)
     .join(': ');
   if (state === 'Succeeded') return { sentence };
-  return { sentence, command: `kubectl arpeggio tasks show ${shellWord(taskId)} -n ${namespace}` };
+  return { sentence, command: `kubectl arpeggio tasks show ${shellWord(attempt.mergedInto ?? taskId)} -n ${namespace}` };
 }
 
 /** For a task that has a result although no pool began it, like the body of a chord whose member failed. */

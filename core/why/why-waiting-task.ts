@@ -1,6 +1,8 @@
 import { placeText } from '../queue-contents/waiting/waiting-words.ts';
 import type { QueuedTaskFields } from '../resources/queue-contents/queued-task.ts';
+import { holdOf, unreadableWayOut } from './key-waits.ts';
 import { queuesByName } from './look-up.ts';
+import { together } from './together.ts';
 import { whyQueue } from './why-queue.ts';
 import { whyStray } from './why-stray.ts';
 import { holdsUp, type Surroundings, type Why } from './why.ts';
@@ -13,7 +15,19 @@ export function whyWaitingTask(task: QueuedTaskFields, around: Surroundings, nam
     return { ...stray, sentence: `${place}; ${stray.sentence}` };
   }
   const [queue] = queuesByName(around.queues ?? [], [task.queue]);
-  const why = queue && whyQueue(queue, around);
-  if (why?.cause === undefined || (task.scheduled === true && !holdsUp(why))) return { sentence: place };
+  const why = withQueue(task, { place, namespace }, queue && whyQueue(queue, around));
+  return together([why, task.parked?.line === 'Unreadable' ? { sentence: unreadableWayOut } : undefined]);
+}
+
+function withQueue(
+  { parked, scheduled, queue }: QueuedTaskFields,
+  { place, namespace }: { readonly place: string; readonly namespace: string },
+  why: Why | undefined,
+): Why {
+  if (why !== undefined && holdsUp(why)) return { ...why, sentence: `${place}; ${why.sentence}` };
+  // No further pod helps a task that its key holds.
+  const hold = parked && holdOf(parked, { namespace, name: queue });
+  if (hold !== undefined) return { ...hold, sentence: place };
+  if (why?.cause === undefined || scheduled === true) return { sentence: place };
   return { ...why, sentence: `${place}; ${why.sentence}` };
 }

@@ -46,6 +46,9 @@ export type CauseName =
   | 'MaxRunning'
   | 'CanvasQueueFull'
   | 'RateLimit'
+  | 'KeyLimit'
+  | 'EqualCall'
+  | 'MaxParked'
   | 'PoolCannotGrow'
   | 'PoolTooSmall'
   | 'SlotsBusy'
@@ -85,7 +88,7 @@ export interface QueueSeen {
   readonly metadata: Identity;
   readonly spec: Pick<
     TaskQueueSpec,
-    'connection' | 'queueName' | 'paused' | 'maxInFlight' | 'rateLimit' | 'etaWaitsIn' | 'canvases' | 'routes'
+    'connection' | 'queueName' | 'paused' | 'maxInFlight' | 'rateLimit' | 'etaWaitsIn' | 'canvases' | 'routes' | 'perKey' | 'unique'
   >;
   readonly status?: TaskQueueStatus;
 }
@@ -123,6 +126,8 @@ export interface Surroundings {
   readonly nowMs?: number | undefined;
   /** The names of worker pods that Kubernetes has asked to stop. */
   readonly stoppingPods?: readonly string[] | undefined;
+  /** A task of a run that its key or an equal task holds, whatever the other tasks of its queue wait for. */
+  readonly heldTask?: { readonly taskId: string; readonly cause: Cause } | undefined;
   /** What the operator knows before any status shows it. Without this, the conditions tell the same. */
   readonly firstHand?: {
     /** No worker has taken a task from the queue for some time. */

@@ -1,6 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Redis } from 'ioredis';
+import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
+import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { sendBack } from '#io/brokers/rabbitmq/send-back.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
@@ -66,4 +70,22 @@ test('with RabbitMQ, a search or a drop says that it cannot see the queue, and t
     expect(said).toMatch(/it is not known whether such a task waits: TaskQueue mail cannot be searched: RabbitMQ/);
   }
   expect(await countOf()).toBe(1);
+});
+
+test('with RabbitMQ, parked tasks are listed and dropped, and the bound is named for the others', async () => {
+  const place = { client, prefix: `arp:amqp:${rabbit.address.vhost}:` };
+  const rules = trafficRulesOf({ perKey: { key: 'task' }, maxParked: '1Ki' });
+  await new RedisBroker(place).setRules(new Map([['mail', rules]]));
+  await client.lpush(`${place.prefix}mail`, ...'efghijklmn'.split('').map((id) => amqpMessage('mail', id).text));
+  await new RedisLines({ ...place, lists: new QueueLists(place) }).tend('mail', 0);
+  const counts = 'jsonpath={.waiting} {.parked} {.beyondMaxParked}';
+  expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toBe('11 10 1');
+  const said = await kubectlOf(cluster).refused(['-n', 'shop', 'get', 'queuedtasks', '--field-selector', 'taskId=d']);
+  expect(said).toContain('1 of its tasks stay in RabbitMQ because its maxParked is reached');
+  await inShop('delete', 'queuedtasks', '--field-selector', 'taskId=f');
+  await transport.purge('mail');
+  const ids = await inShop('get', 'queuedtasks', '--warnings-as-errors', '-o', 'jsonpath={.items[*].taskId}');
+  expect(ids).toBe('e g h i j k l m n');
+  await inShop('delete', 'backlog', 'mail');
+  expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toMatch(/^0 0 ?$/);
 });

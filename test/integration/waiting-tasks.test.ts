@@ -3,6 +3,8 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
+import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { contentsOnRedis } from '#io/brokers/redis/redis-contents.ts';
 import { otherQueuesOnRedis } from '#io/brokers/redis/waiting/other-queues.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
@@ -164,6 +166,58 @@ describe('a queue without a TaskQueue', () => {
     onTestFinished(() => blind.disconnect());
     expect((await otherQueuesOnRedis({ client, prefix: '' }, new Set(), 1)).unseen).toBe('Redis has too many keys');
     expect((await otherQueuesOnRedis({ client: blind, prefix: '' }, new Set())).unseen).toContain('NOPERM');
+  });
+});
+
+describe('in a queue with perKey and unique', () => {
+  const rules = { perKey: { key: 'args[0]', rateLimit: '1/h' }, unique: [{ task: 'index', debounce: '1h' }] };
+  const asViewer = '--as=system:serviceaccount:waiting:view';
+  const secret = String.raw`"secret\u001b[2J"`;
+  beforeAll(async () => {
+    await lab.space.create('TaskQueue', 'tenants', rules);
+    await kubectl('create', 'rolebinding', 'view', '--clusterrole=view', '--serviceaccount=waiting:view');
+    await client.lpush('tenants', ...many(600, 'report', `[${secret}]`), ...many(3, 'index', '["quiet"]'));
+    await client.lpush('tenants', textOf('pickled', 'report').replace('application/json', 'application/x-pickle'));
+    // The operator sorts only the queues of pools.
+    const lines = new RedisLines({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
+    await expect.poll(async () => (await lines.tend('tenants', 0)).parked, within).toBe(604);
+    await expect.poll(() => said('queues', 'tenants', asViewer), within).toMatch(/tenants +604 /);
+  });
+
+  test('tasks are found with what they wait for, and only those who may see arguments get a key', async () => {
+    const [paged, why, merged, keys, doctor, table, ...ofViewer] = await Promise.all([
+      listed('-l', 'queue=tenants,task=report', '--chunk-size=250'),
+      said('why', 'task/report-599'),
+      said('tasks', 'show', 'index-2'),
+      said('keys'),
+      said('doctor'),
+      kubectl('get', 'keybacklogs'),
+      said('keys', asViewer),
+      said('why', 'queue/tenants', asViewer),
+      said('keys', 'tenants', '-o', 'json', asViewer),
+    ]);
+    expect(new Set(paged.map(({ taskId }) => taskId)).size).toBe(601);
+    expect(why).toContain(`waits in TaskQueue tenants for its turn, behind 599 of key ${secret}`);
+    expect(merged).toContain('for the outcome of task index-0, into which it is merged, with key "quiet"');
+    expect(keys).toContain('queue tenants: 604 waiting, 604 parked, 2 keys at args[0], 2 merged so far');
+    expect(keys.replaceAll(/ +/g, ' ')).toContain(`600 0 0 ${secret}\n3 0 2 "quiet"\n1 0 0 (unreadable)\n`);
+    expect(doctor).toMatch(/Note +queue\/tenants: TaskQueue tenants cannot read the key of 1 .* in a header/);
+    expect(table.split('\n')[1]?.replaceAll(/ +/g, ' ')).toBe(`tenants 604 2 2 ${secret} 600, "quiet" 3, (unreadable) 1`);
+    expect(ofViewer[0]).toMatch(/600 +0 +0 +\(hidden\)/);
+    expect(ofViewer[1]).toContain('of 2 keys, the busiest has 600 waiting and 0 running');
+    expect(ofViewer[2]).toContain('"waiting": 600');
+    expect(ofViewer.join()).not.toMatch(/secret|quiet/);
+  });
+
+  test('a dropped survivor leaves its place to a merged call, and unschedule returns all that is parked', async () => {
+    await kubectl('delete', 'queuedtasks', '--field-selector', 'taskId=index-0');
+    expect(await stateOf('index-0')).toBe('REVOKED');
+    expect((await listed('-l', 'task=index')).map(({ parked }) => parked?.reason)).toEqual(['Debounce', 'Merged']);
+    const { code, stdout } = await plugin('unschedule', 'tenants');
+    expect([code, await client.llen('tenants')]).toEqual([0, 603]);
+    const [, patch = ''] = / -p '(.*)'/.exec(stdout) ?? [];
+    expect(JSON.parse(patch)).toEqual({ spec: rules });
+    await kubectl('delete', 'backlog', 'tenants');
   });
 });
 

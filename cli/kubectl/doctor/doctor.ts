@@ -6,6 +6,7 @@ import { inTypedContext } from '../typed-context.ts';
 import { dataApiAnswers, operatorRuns, resourcesAreThere, rightsAreThere, serverAnswers } from './checks.ts';
 import { deathFindings } from './death-findings.ts';
 import { unanswered, type Finding } from './finding.ts';
+import { keyFindings } from './key-findings.ts';
 import { objectFindings } from './object-findings.ts';
 import { strayFindings } from './stray-findings.ts';
 
@@ -23,7 +24,7 @@ export async function examine(call: Call): Promise<number> {
         attempt('data API', () => dataApiAnswers(call)),
         attempt('your rights', () => rightsAreThere(call)),
       ])),
-      ...(await Promise.all([objectFindings(call), deathFindings(call), strayFindings(call)])).flat(),
+      ...(await Promise.all([objectFindings(call), keyFindings(call), deathFindings(call), strayFindings(call)])).flat(),
     );
   }
   const shown = findings.map((finding) => inTypedContext(call, finding));

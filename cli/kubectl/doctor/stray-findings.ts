@@ -5,10 +5,8 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isSet, type Call } from '../call.ts';
-import { taskViews } from '../tasks/task-views.ts';
+import { backlogs as resource } from '../fleet/read-keys.ts';
 import type { Finding } from './finding.ts';
-
-const resource = { ...taskViews.waiting.resource, plural: 'backlogs', kind: 'Backlog' };
 
 /** The queues in which tasks wait and that have no TaskQueue. Only notes, since an app's own workers may serve them. */
 export async function strayFindings(call: Call): Promise<readonly Finding[]> {

@@ -22,6 +22,8 @@ export function queueColumns(
     { title: 'WAITING', of: ({ status }) => sum(status?.waiting, status?.held) },
     { title: 'RUNNING', of: ({ status }) => status?.inFlight },
     { title: 'LATER', of: ({ status }) => status?.scheduled, isWide: true },
+    { title: 'PARKED', of: ({ status }) => status?.parked, isWide: true },
+    { title: 'MERGED', of: ({ status }) => status?.merged, isWide: true },
     { title: 'OLDEST', of: ({ status }) => ageOf(status?.oldestSince, nowMs) },
     { title: 'IN', of: ({ status }) => status?.rateIn },
     { title: 'OUT', of: ({ status }) => status?.rateOut },

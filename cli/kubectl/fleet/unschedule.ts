@@ -1,53 +1,73 @@
+import { defined } from '#core/base/defined.ts';
+import { plainJson } from '#core/base/plain-text.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
-import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
-import type { TaskQueue } from '#core/resources/task-queue.ts';
+import { patchCommand } from '#core/why/commands.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { patchSpec, readObject } from '#io/kube/verbs.ts';
 import { processTimers, rest } from '#io/process-timers.ts';
 import { Unusable } from '../../exit-code.ts';
-import { isSet, type Call } from '../call.ts';
-import { findObject, kinds, listAll } from '../objects.ts';
+import type { Call } from '../call.ts';
+import { kinds } from '../objects.ts';
 import { outcomes } from '../outcome.ts';
+import { inTypedContext } from '../typed-context.ts';
+import { chosenQueues, type Queue } from './chosen-queues.ts';
+import { backlogs } from './read-keys.ts';
 
-const backlogs = { group: dataApiGroup, version: dataApiVersion, plural: 'backlogs', kind: 'Backlog' } as const;
 /** The operator sees the change within this time. Until then workers may add messages. */
 const LOOK_EVERY_MS = 1_500;
 const MOST_LOOKS_WITHOUT_PROGRESS = 20;
 
-type Queue = TaskQueue & KubeObject;
-
-/** `unschedule`: returns the messages that wait for their eta to their queues, and lets workers keep them from now on. */
+/** `unschedule`: returns the messages that wait for their eta or their key to their queues, and lets no more leave these. */
 export async function unschedule(call: Call): Promise<number> {
-  const queues = await chosenBy(call);
+  const queues = await chosenQueues(call);
   if (queues.length === 0) call.terminal.err('there are no TaskQueues\n');
-  for (const queue of queues) await patchSpec(call.cluster.client, kinds.queue, queue, { etaWaitsIn: 'Worker' });
+  for (const queue of queues) await release(call, queue);
   if (queues.length > 0) await rest(processTimers, LOOK_EVERY_MS, call.signal);
   let isComplete = true;
-  for (const { metadata } of queues) {
-    const left = await untilEmpty(call, metadata);
-    const name = `queue ${metadata.namespace}/${metadata.name}`;
-    if (left === 0) call.terminal.out(`${name} has no scheduled messages; workers keep them until their eta\n`);
-    else call.terminal.err(`${name} still has ${left} scheduled messages; kubectl arpeggio doctor may say why\n`);
-    isComplete &&= left === 0;
+  for (const queue of queues) {
+    const left = leftText(await untilEmpty(call, queue));
+    const [name, also] = [nameOf(queue), rulesOf(queue) === undefined ? '' : '. No message is parked'];
+    if (left === '') call.terminal.out(`${name} has no scheduled messages; workers keep them until their eta${also}\n`);
+    else call.terminal.err(`${name} still has ${left}; kubectl arpeggio doctor may say why\n`);
+    isComplete &&= left === '';
   }
   return isComplete ? outcomes.Succeeded : outcomes.Failed;
 }
 
-async function chosenBy(call: Call): Promise<readonly Queue[]> {
-  if (call.words.length === 0) return listAll<Queue>(call, kinds.queue);
-  if (isSet(call, 'allNamespaces')) throw new Unusable('give names of queues or -A, not both');
-  return Promise.all(call.words.map((name) => findObject<Queue>(call, 'queue', name)));
+const nameOf = ({ metadata }: Queue): string => `queue ${metadata.namespace}/${metadata.name}`;
+
+function rulesOf({ spec: { perKey, unique } }: Queue): object | undefined {
+  return (perKey ?? unique) === undefined ? undefined : defined({ perKey, unique });
 }
 
-/** Resolves to the number of messages that are left when it no longer falls. */
-async function untilEmpty({ cluster, signal }: Call, { name, namespace }: TaskQueue['metadata']): Promise<number> {
+async function release(call: Call, queue: Queue): Promise<void> {
+  await patchSpec(call.cluster.client, kinds.queue, queue, { etaWaitsIn: 'Worker', perKey: null, unique: null });
+  const rules = rulesOf(queue);
+  if (rules === undefined) return;
+  const { sentence, command = '' } = inTypedContext(call, {
+    sentence: `${nameOf(queue)}: removed ${Object.keys(rules).join(' and ')}; this undoes that:`,
+    command: patchCommand('taskqueues', queue.metadata, rules),
+  });
+  call.terminal.out(`${sentence}\n  ${plainJson(command)}\n`);
+}
+
+/** Empty if nothing is left. As long as `parked` is there at all, the rules hold and further messages may be parked. */
+function leftText({ scheduled, parked }: BacklogFields): string {
+  const ofKeys = parked === 0 ? 'its rules by key in force' : `${parked} parked messages`;
+  const parts = [...(scheduled === 0 ? [] : [`${scheduled} scheduled messages`]), ...(parked === undefined ? [] : [ofKeys])];
+  return parts.join(' and ');
+}
+
+/** Resolves to the counts when nothing is left, or when they no longer fall. */
+async function untilEmpty({ cluster, signal }: Call, { metadata: { name, namespace } }: Queue): Promise<BacklogFields> {
   for (let [fewest, looks] = [Infinity, 0]; ;) {
     const backlog = await readObject<BacklogFields & KubeObject>(cluster.client, backlogs, { name, namespace });
     if (backlog === undefined)
       throw new Unusable(`the data API does not count the messages of queue ${name}; kubectl arpeggio doctor says why`);
-    looks = backlog.scheduled < fewest ? 0 : looks + 1;
-    fewest = Math.min(fewest, backlog.scheduled);
-    if (backlog.scheduled === 0 || looks === MOST_LOOKS_WITHOUT_PROGRESS) return backlog.scheduled;
+    const left = backlog.scheduled + (backlog.parked ?? 0);
+    looks = left < fewest ? 0 : looks + 1;
+    fewest = Math.min(fewest, left);
+    if (leftText(backlog) === '' || looks === MOST_LOOKS_WITHOUT_PROGRESS) return backlog;
     await rest(processTimers, LOOK_EVERY_MS, signal);
   }
 }

@@ -10,7 +10,6 @@ import { whySchedule } from '#core/why/why-schedule.ts';
 import { whyTemplate } from '#core/why/why-template.ts';
 import { whyPool } from '#core/why/why-pool.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
-import { whyWorkflow } from '#core/why/why-workflow.ts';
 import type { Surroundings, Why } from '#core/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -20,7 +19,7 @@ import type { Call } from '../call.ts';
 import { findObject, kinds, surroundingsOf, type Kind } from '../objects.ts';
 import { outcomes } from '../outcome.ts';
 import { printValue } from '../print-objects.ts';
-import { whyIfTask, whyTask, withPlaceOfStep, withWaitingNames } from '../tasks/why-waiting.ts';
+import { whyIfTask, whyTask, whyWithStep, withKeys, withWaitingNames } from '../tasks/why-waiting.ts';
 import { inTypedContext } from '../typed-context.ts';
 import { Unusable } from '../../exit-code.ts';
 import { namedObject } from './steer.ts';
@@ -47,8 +46,7 @@ type Answer = (object: KubeObject, around: Surroundings, call: Call) => Why | Pr
 const answers: Readonly<Record<Kind, Answer>> = {
   workflow: async (object, around, call) => {
     const workflow = object as Workflow & KubeObject;
-    const why = whyWorkflow(workflow, { ...around, stoppingPods: await stoppingPodsOf(call, workflow) });
-    return withPlaceOfStep(call, workflow, why);
+    return whyWithStep(call, workflow, { ...around, stoppingPods: await stoppingPodsOf(call, workflow) });
   },
   schedule: async (object, around, call) => {
     const schedule = object as CronWorkflow & KubeObject;
@@ -58,8 +56,10 @@ const answers: Readonly<Record<Kind, Answer>> = {
     return whySchedule(schedule, { ...around, runs: found.flatMap((run) => (run ? [runSeenOf(run, around)] : [])) });
   },
   template: (object) => whyTemplate(object as WorkflowTemplate & KubeObject),
-  queue: (object, around, call) =>
-    withWaitingNames(call, object.metadata.name, whyQueue(object as TaskQueue & KubeObject, around)),
+  queue: async (object, around, call) => {
+    const queue = object as TaskQueue & KubeObject;
+    return withKeys(call, queue, await withWaitingNames(call, queue.metadata.name, whyQueue(queue, around)));
+  },
   pool: (object, around) => whyPool(object as WorkerPool & KubeObject, around),
 };
 

@@ -38,7 +38,7 @@ function factsOf(attempt: TaskAttempt): Readonly<Record<string, string | number 
   const { task, taskId, state, error, workflow, queue, pod, image, retries, startTime, endTime, dueTime } = attempt;
   const waited = secondsText(attempt.waitSeconds);
   return {
-    ...{ Task: task, Id: taskId, State: state, Error: error, Advice: adviceFor(attempt) },
+    ...{ Task: task, Id: taskId, State: state, Into: attempt.mergedInto, Error: error, Advice: adviceFor(attempt) },
     ...{ Workflow: workflow, Queue: queue, Pod: pod, Image: image },
     ...{ Retries: retries, Began: startTime, Ended: endTime, Due: dueTime },
     Waited: waited && `${waited}${attempt.waitEstimated === true ? ', estimated from the depth of the queue' : ''}`,

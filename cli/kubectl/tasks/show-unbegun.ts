@@ -1,6 +1,6 @@
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { aheadText, numberText, placeText, waitText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { aheadText, numberText, parkedText, placeText, waitText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { whereElse } from '#core/why/why-unqueued-task.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
@@ -65,7 +65,7 @@ export async function readResult(
 }
 
 function factsOf(waiting: WaitingTask): Facts {
-  const { task, taskId, workflow, queue, position, scheduled, eta, expires, expectedWaitSeconds: seconds } = waiting;
+  const { task, taskId, workflow, queue, scheduled, eta, expires, parked } = waiting;
   return {
     ...{
       Task: task,
@@ -74,12 +74,19 @@ function factsOf(waiting: WaitingTask): Facts {
       Workflow: workflow,
       Queue: waiting.stray === undefined ? queue : `${queue}, which has no TaskQueue`,
     },
+    ...(parked === undefined ? placeFacts(waiting) : { Waits: parkedText(parked) }),
+    ...{ Eta: eta, Expires: expires, Args: waiting.args, Kwargs: waiting.kwargs },
+  };
+}
+
+function placeFacts(waiting: WaitingTask): Facts {
+  const { taskId, queue, position, scheduled, expectedWaitSeconds: seconds } = waiting;
+  return {
     ...{ Place: scheduled === true ? undefined : numberText(position), Ahead: aheadText(waiting) },
     Begins:
       seconds === undefined
         ? `not known; kubectl arpeggio why ${waiting.stray === undefined ? `queue/${queue}` : `task/${taskId}`} -n ${waiting.metadata.namespace} says what holds it`
         : `in ${waitText(seconds)}, at the pace of the last minute`,
-    ...{ Eta: eta, Expires: expires, Args: waiting.args, Kwargs: waiting.kwargs },
   };
 }
 

@@ -1,21 +1,25 @@
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
-import { namesText, numberText, placeText } from '#core/queue-contents/waiting/waiting-words.ts';
+import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+import { namesText, numberText, parkedText, placeText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
+import { holdOf, unreadableWayOut } from '#core/why/key-waits.ts';
+import { together } from '#core/why/together.ts';
+import { busiestText, keyNotes } from '#core/why/why-keys.ts';
 import { whereElse, whyAttempt, whyResult } from '#core/why/why-unqueued-task.ts';
 import { whyWaitingTask } from '#core/why/why-waiting-task.ts';
-import type { Surroundings, Why } from '#core/why/why.ts';
+import { whyWorkflow } from '#core/why/why-workflow.ts';
+import { holdsUp, type QueueSeen, type Surroundings, type Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Call } from '../call.ts';
 import { failureText } from '../failure-text.ts';
-import { findWaiting } from './find-waiting.ts';
+import { backlogs, readKeys } from '../fleet/read-keys.ts';
+import { findWaiting, type WaitingTask } from './find-waiting.ts';
 import { readResult } from './show-unbegun.ts';
 import { taskViews } from './task-views.ts';
-
-const backlogs = { ...taskViews.waiting.resource, plural: 'backlogs', kind: 'Backlog' };
 
 /** `why task/ID`: where it waits, or else what became of it. Throws `Unusable` if it is not found. */
 export async function whyTask(call: Call, id: string, around: Surroundings): Promise<Why> {
@@ -46,12 +50,30 @@ async function lookUpTask(call: Call, id: string, around: Surroundings): Promise
   return result === undefined ? (waiting ?? whereElse) : whyResult(id, result);
 }
 
-/** Adds where the first queued step of a run waits, for those who may see waiting tasks. */
-export async function withPlaceOfStep(call: Call, { status }: Workflow, why: Why): Promise<Why> {
-  const step = status?.steps?.find(({ state, taskId }) => state === 'Queued' && taskId !== undefined);
+/** Why a run waits, and where its first queued step does, for those who may see waiting tasks. */
+export async function whyWithStep(call: Call, workflow: Workflow, around: Surroundings): Promise<Why> {
+  const why = whyWorkflow(workflow, around);
+  const step = workflow.status?.steps?.find(({ state, taskId }) => state === 'Queued' && taskId !== undefined);
   if (why.cause === undefined || step?.taskId === undefined) return why;
   const found = await findWaiting(call, step.taskId, step.queue);
-  return typeof found === 'object' ? { ...why, sentence: `${why.sentence}; ${found.task} ${placeText(found)}` } : why;
+  if (typeof found !== 'object') return why;
+  const heldTask = holdsUp(why) ? undefined : heldTaskOf(found);
+  const held = heldTask && whyWorkflow(workflow, { ...around, heldTask });
+  const placed = { ...why, sentence: `${why.sentence}; ${found.task} ${placeText(found)}` };
+  return together([held ?? placed, found.parked?.line === 'Unreadable' ? { sentence: unreadableWayOut } : undefined]);
+}
+
+function heldTaskOf({ metadata: { namespace }, queue, taskId, parked }: WaitingTask): Surroundings['heldTask'] {
+  const hold = parked && holdOf(parked, { namespace, name: queue });
+  return parked && hold && { taskId, cause: { ...hold, sentence: `in TaskQueue ${queue} ${parkedText(parked)}` } };
+}
+
+/** Adds the busiest key of a queue, and what is amiss with its keys. */
+export async function withKeys(call: Call, queue: QueueSeen, why: Why): Promise<Why> {
+  const keys = isKeyed(queue) ? await readKeys(call, queue.metadata).catch(unlessRefused) : undefined;
+  if (keys === undefined) return why;
+  const sentence = [why.sentence, busiestText(keys) ?? []].flat().join('; ');
+  return together([{ ...why, sentence }, ...keyNotes(queue, keys)]);
 }
 
 /** Adds the names of the tasks that wait in a queue. */

@@ -1,3 +1,5 @@
+import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+import { parkedText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-task.ts';
 import type { QueueRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
@@ -16,6 +18,7 @@ import { ObjectHead } from '../parts/object-head.tsx';
 import { queueStanding } from '../rows/causes.ts';
 import { waitingIn } from '../rows/waiting-tasks.ts';
 import { countWords, rateWords } from '../text/counts.ts';
+import { BusiestKeys } from '../waiting/busiest-keys.tsx';
 import { WaitingNames } from '../waiting/waiting-names.tsx';
 
 /** One TaskQueue: its numbers, who serves it, and the tasks that come next. */
@@ -46,6 +49,7 @@ export function QueuePage({ place }: { readonly place: PlaceOf<'queue'> }) {
           ['Oldest', row.oldestSince === undefined ? '–' : <Ago time={row.oldestSince} />],
           ['At work', countWords(row.inFlight)],
           ['For later', countWords(row.scheduled)],
+          ...(row.seen.spec.unique === undefined ? [] : [['Merged', countWords(row.seen.status?.merged)] as const]),
           ['In', rateWords(row.inPerSecond)],
           ['Out', rateWords(row.outPerSecond)],
           ['Workers', countWords(row.workers)],
@@ -54,6 +58,7 @@ export function QueuePage({ place }: { readonly place: PlaceOf<'queue'> }) {
       />
       <TrendCharts place={place} />
       <ServingPools {...row} />
+      <BusiestKeys {...row} />
       <WaitingNames {...row} />
       <NextTasks {...row} />
     </section>
@@ -87,7 +92,7 @@ function ServingPools({ namespace, name }: QueueRow) {
 const NEXT = 20;
 const REFRESH_MS = 5_000;
 
-function NextTasks({ namespace, name }: QueueRow) {
+function NextTasks({ namespace, name, seen }: QueueRow) {
   const query = new URLSearchParams({ labelSelector: `queue=${name}`, limit: String(NEXT) });
   const path = `${dataPath('queuedtasks', namespace)}?${query.toString()}`;
   const { value, problem } = useRemote(path, (signal) => readPage<QueuedTaskFields>(path, signal), {
@@ -96,17 +101,20 @@ function NextTasks({ namespace, name }: QueueRow) {
   const tasks = value?.items ?? [];
   return (
     <>
-      <h2>Next tasks</h2>
+      <h2>{isKeyed(seen) ? 'Oldest tasks' : 'Next tasks'}</h2>
       {problem === undefined ? null : <p className="faint">{problem.message}</p>}
       {value !== undefined && problem === undefined && tasks.length === 0 ? (
         <p className="faint">Nothing waits in the broker.</p>
       ) : null}
       <ol className="lines">
-        {tasks.map(({ position, task, taskId, args, kwargs }) => (
+        {tasks.map(({ position, task, taskId, args, kwargs, parked }) => (
           <li key={`${position} ${taskId}`}>
             <span className="faint">{position}</span>
             <strong>{task}</strong>
-            <code>{[args, kwargs].filter((text) => text !== undefined).join(' ')}</code>
+            <code>
+              {[args, kwargs].filter((text) => text !== undefined).join(' ')}
+              {parked === undefined ? null : <span className="faint parked">waits {parkedText(parked)}</span>}
+            </code>
           </li>
         ))}
       </ol>

@@ -85,7 +85,7 @@ function Steering({ attempt }: { readonly attempt: TaskAttempt }) {
 function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {
   const { metadata, task, queue, pod, pool, image, workflow, retries, startTime, endTime, dueTime } = attempt;
   const { namespace } = metadata;
-  const link = (page: 'queue' | 'pool' | 'workflow', name: string | undefined) =>
+  const link = (page: 'queue' | 'pool' | 'workflow' | 'task', name: string | undefined) =>
     name === undefined ? undefined : <a href={addressOf(page, { namespace, name })}>{name}</a>;
   const times = Object.entries({ Began: startTime, Ended: endTime, Due: dueTime });
   return (
@@ -100,6 +100,7 @@ function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {
       />
       <Facts
         facts={[
+          ['Merged into', link('task', attempt.mergedInto)],
           ['Workflow', link('workflow', workflow)],
           ['Queue', link('queue', queue)],
           ['Pool', link('pool', pool)],

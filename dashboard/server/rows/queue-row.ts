@@ -29,11 +29,11 @@ export function queueRow(queue: TaskQueue): QueueRow {
 
 /** Routes can be long, and the row is sent with each new count. So they are there only while they conflict. */
 function seenOf({ metadata, spec, status = {} }: TaskQueue): QueueSeen {
-  const { connection, queueName, paused, maxInFlight, rateLimit, etaWaitsIn, canvases } = spec;
+  const { connection, queueName, paused, maxInFlight, rateLimit, etaWaitsIn, canvases, perKey, unique } = spec;
   const routes = conditionOf({ status }, 'Ready')?.reason === 'RouteConflict' ? spec.routes : undefined;
   return {
     metadata: identityOf(metadata),
-    spec: { connection, ...defined({ queueName, paused, maxInFlight, rateLimit, etaWaitsIn, canvases, routes }) },
+    spec: { connection, ...defined({ queueName, paused, maxInFlight, rateLimit, etaWaitsIn, canvases, routes }), ...defined({ perKey, unique }) },
     status,
   };
 }

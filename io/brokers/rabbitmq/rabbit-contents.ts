@@ -37,7 +37,15 @@ export function contentsOnRabbit(
         await returned.purge();
       },
     },
-    parked,
+    parked: {
+      keys: () => parked.keys(),
+      // What is in the lists of Redis is on its way into the lines, or back to RabbitMQ.
+      count: async () => {
+        const [count, inRedis] = [await parked.count(), await returned.count()];
+        if (count === undefined && inRedis === 0) return undefined;
+        return { merged: 0, isFull: false, ...count, parked: inRedis };
+      },
+    },
     // The leading operator sends the list `back` to RabbitMQ (`LeftMessages`).
     dead: deadLettersIn(client, keys.dead(queue), () => ({ list: keys.back, bell: undefined, routingKey: queue })),
   };

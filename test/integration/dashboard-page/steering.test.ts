@@ -6,6 +6,8 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vi
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
+import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { whatViewSees } from '../../../dashboard/page/text/evidence-words.ts';
 import { redisClient } from '../../support/run-stores.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
@@ -182,6 +184,30 @@ test('a TaskQueue keeps the messages of failed tasks, and one button sends all o
   await confirm(page, 'Send all 3 again');
   await page.getByText('No dead letters').waitFor();
   for (const id of ids) await expect.poll(() => field(`taskresult/${id}`, '.state'), patient).toBe('SUCCESS');
+});
+
+test('the page of a queue shows its busiest keys as text, and a viewer only their counts', async () => {
+  await lab.space.create('TaskQueue', 'tenants', { perKey: { key: 'args[0]' }, unique: [{ task: 'index' }] });
+  const client = redisClient(lab.redis.url);
+  onTestFinished(() => client.disconnect());
+  const calls = ['["<b>acme</b>\\u202e"]', '["<b>acme</b>\\u202e"]', `["${'long'.repeat(45)}"]`, '[]'];
+  const common = { task: 'index', queue: 'tenants', kwargsText: '{}' as JsonText };
+  for (const [at, args] of calls.entries())
+    await client.lpush('tenants', encodeTaskMessage({ ...common, id: `t${at}`, deliveryTag: `t${at}`, argsText: args as JsonText }));
+  // The operator sorts only the queues of pools.
+  const lines = new RedisLines({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
+  await expect.poll(async () => (await lines.tend('tenants', 0)).parked, patient).toBe(4);
+  const [editor, viewer] = [await open('#/queues/shop/tenants'), await open('#/queues/shop/tenants', 'viewer')];
+  const cells = (page: Page) => () => page.getByRole('region', { name: 'Busiest keys' }).locator('tbody tr > *').allTextContents();
+  const rows = (first: string, last: string) => [...[first, '2', '0', '1'], ...['(no key)', '1', '0', '0'], ...[last, '1', '0', '0']];
+  await expect.poll(cells(editor), patient).toEqual(rows(String.raw`"<b>acme</b>\u202e"`, `"${'long'.repeat(45)}"`));
+  await editor.getByText(/waits for the outcome of task t0, into which it is merged/).waitFor();
+  await editor.locator('.figures > div').filter({ hasText: /^Merged1$/ }).waitFor();
+  expect(await tooWideIn(editor)).toEqual([]);
+  await expect.poll(cells(viewer), patient).toEqual(rows('(hidden)', '(hidden)'));
+  expect(await viewer.locator('body').innerHTML()).not.toContain('acme');
+  for (const [n, p] of [editor, viewer].entries()) { await p.setViewportSize({ width: 1280, height: 1400 }); await p.screenshot({ path: `/tmp/views-${n}.png` }); } // SHOT
+  await kubectl('delete', 'taskqueue/tenants');
 });
 
 test('the overview begins with what needs attention, and a pool without a node is stuck there', async () => {

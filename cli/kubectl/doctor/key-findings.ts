@@ -1,0 +1,34 @@
+import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+import { keyHold } from '#core/why/key-waits.ts';
+import { busiestText, keyNotes } from '#core/why/why-keys.ts';
+import { behind, tasksWait } from '#core/why/why.ts';
+import { isKubeError } from '#io/kube/kube-error.ts';
+import { isSet, type Call } from '../call.ts';
+import type { Queue } from '../fleet/chosen-queues.ts';
+import { readKeys } from '../fleet/read-keys.ts';
+import { kinds, listAll } from '../objects.ts';
+import type { Finding } from './finding.ts';
+
+/** What tasks wait for in queues with `perKey` or `unique`. A limit that holds is what its author wanted. */
+export async function keyFindings(call: Call): Promise<readonly Finding[]> {
+  const findings: Finding[] = [];
+  const queues = (await listAll<Queue>(call, kinds.queue).catch(unlessRefused)) ?? [];
+  for (const queue of queues.filter(isKeyed)) {
+    const { name, namespace } = queue.metadata;
+    const about = `queue/${name}${isSet(call, 'allNamespaces') ? ` in ${namespace}` : ''}`;
+    const keys = await readKeys(call, queue.metadata).catch(unlessRefused);
+    const hold = keyHold(queue, false);
+    if (hold !== undefined) {
+      const sentence = [hold.sentence, (keys && busiestText(keys)) ?? []].flat().join('; ');
+      findings.push({ about, state: 'Good', ...behind(tasksWait(queue.status?.parked ?? 0), { ...hold, sentence }) });
+    }
+    for (const note of keys === undefined ? [] : keyNotes(queue, keys)) findings.push({ about, state: 'Note', ...note });
+  }
+  return findings;
+}
+
+/** The checks of the objects, of the data API and of the caller's rights speak of that. */
+function unlessRefused(error: unknown): undefined {
+  if (!isKubeError(error)) throw error;
+  return undefined;
+}

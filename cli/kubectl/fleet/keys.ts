@@ -1,0 +1,63 @@
+import { plainLine } from '#core/base/plain-text.ts';
+import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
+import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import { keyNotes, keysText } from '#core/why/why-keys.ts';
+import { Unusable } from '../../exit-code.ts';
+import { isSet, type Call } from '../call.ts';
+import { outcomes } from '../outcome.ts';
+import { printObjects } from '../print-objects.ts';
+import { printTable, type Column } from '../table.ts';
+import { chosenQueues } from './chosen-queues.ts';
+import { keyBacklogs, readKeys, type QueueKeys } from './read-keys.ts';
+
+// A long key stands last, so that it pushes no number aside.
+const columns: readonly Column<BusyKey>[] = [
+  { title: 'WAITING', of: ({ waiting }) => waiting },
+  { title: 'RUNNING', of: ({ running }) => running },
+  { title: 'MERGED', of: ({ merged }) => merged },
+  { title: 'KEY', of: keyCell },
+];
+
+/** `keys`: the busiest keys and the merged calls of queues with `perKey` or `unique`. */
+export async function showKeys(call: Call): Promise<number> {
+  const { terminal, words } = call;
+  const shown: (readonly [TaskQueue, QueueKeys])[] = [];
+  for (const queue of await keyedQueues(call)) shown.push([queue, await keysOf(call, queue)]);
+  const objects = shown.map(([, keys]) => keys);
+  if (objects.some(({ busiestKeys }) => busiestKeys?.some(({ line, key }) => line === 'Key' && key === undefined)))
+    terminal.err('keys are arguments of tasks: to see them, ask for the role edit, or for get on keybacklogs\n');
+  if (printObjects(call, keyBacklogs, { objects, isOne: words.length === 1 })) return outcomes.Succeeded;
+  if (shown.length === 0) terminal.err('no TaskQueue here has perKey or unique\n');
+  for (const [at, [queue, keys]] of shown.entries()) {
+    terminal.out(`${at === 0 ? '' : '\n'}${plainLine(headOf(call, queue, keys))}\n`);
+    const { busiestKeys = [] } = keys;
+    if (busiestKeys.length > 0) printTable(busiestKeys, columns, { terminal, isWide: true });
+    for (const { sentence } of keyNotes(queue, keys)) terminal.out(`Note: ${plainLine(sentence)}\n`);
+  }
+  return outcomes.Succeeded;
+}
+
+async function keyedQueues(call: Call): Promise<readonly TaskQueue[]> {
+  const queues = await chosenQueues(call);
+  const plain = queues.find((queue) => !isKeyed(queue));
+  if (plain === undefined || call.words.length === 0) return queues.filter(isKeyed);
+  throw new Unusable(`TaskQueue ${plain.metadata.name} has neither spec.perKey nor spec.unique, so it knows no keys`);
+}
+
+async function keysOf(call: Call, { metadata }: TaskQueue): Promise<QueueKeys> {
+  const keys = await readKeys(call, metadata);
+  if (keys !== undefined) return keys;
+  throw new Unusable(`the data API does not count the keys of queue ${metadata.name}; kubectl arpeggio doctor says why`);
+}
+
+function headOf(call: Call, { metadata, spec }: TaskQueue, keys: QueueKeys): string {
+  const parts = [
+    `${numberText(keys.waiting)} waiting`,
+    keys.parked === undefined ? 'its rules are not in force yet' : `${numberText(keys.parked)} parked`,
+    ...(spec.perKey === undefined ? [] : [`${keysText(keys)} at ${spec.perKey.key}`]),
+    ...(spec.unique === undefined || keys.merged === undefined ? [] : [`${numberText(keys.merged)} merged so far`]),
+  ];
+  return `queue ${isSet(call, 'allNamespaces') ? `${metadata.namespace}/` : ''}${metadata.name}: ${parts.join(', ')}`;
+}

@@ -1,0 +1,22 @@
+import type { Backlog, KeyBacklog } from '#core/queue-contents/show-backlog.ts';
+import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
+import { isKubeError } from '#io/kube/kube-error.ts';
+import type { KubeObject } from '#io/kube/object.ts';
+import { readObject } from '#io/kube/verbs.ts';
+import type { Call } from '../call.ts';
+
+export const backlogs = { group: dataApiGroup, version: dataApiVersion, plural: 'backlogs', kind: 'Backlog' } as const;
+export const keyBacklogs = { ...backlogs, plural: 'keybacklogs', kind: 'KeyBacklog' } as const;
+
+export type QueueKeys = (Backlog | KeyBacklog) & KubeObject;
+
+/** The busiest keys of a TaskQueue. Whoever may not see arguments gets its Backlog, which counts them without names. */
+export async function readKeys(
+  { cluster: { client } }: Call,
+  { namespace, name }: { readonly namespace: string; readonly name: string },
+): Promise<QueueKeys | undefined> {
+  return readObject<QueueKeys>(client, keyBacklogs, { namespace, name }).catch((error: unknown) => {
+    if (!isKubeError(error, 'Forbidden')) throw error;
+    return readObject<QueueKeys>(client, backlogs, { namespace, name });
+  });
+}

@@ -1,0 +1,44 @@
+import type { Parked } from '../resources/queue-contents/parked.ts';
+import { pluginCommand, shellWord } from './commands.ts';
+import { counted, type Cause, type QueueSeen } from './why.ts';
+
+/**
+ * The cause if `perKey` or `unique` holds the tasks of a queue back, so that no further pod would help. It names no key,
+ * because everybody who sees the queue may read it.
+ */
+export function keyHold(queue: QueueSeen, hasRoom: boolean): Cause | undefined {
+  const { parked = 0, startable } = queue.status ?? {};
+  const isHeld = parked > 0 && (startable === 0 || (hasRoom && (startable ?? 0) < parked));
+  return isHeld ? rulesOf(queue) : undefined;
+}
+
+function rulesOf({ metadata, spec: { perKey, unique = [] } }: QueueSeen): Cause | undefined {
+  const limits = [
+    ...(perKey?.maxInFlight === undefined ? [] : [`${counted(perKey.maxInFlight, 'task')} of a key run at once`]),
+    ...(perKey?.rateLimit === undefined ? [] : [`${perKey.rateLimit} of a key begin`]),
+  ];
+  const debounces = unique.some(({ debounce }) => debounce !== undefined);
+  const equal = `calls wait for an equal task${debounces ? ' or for their debounce' : ''}`;
+  const command = pluginCommand('keys', metadata);
+  if (limits.length > 0) {
+    const sentence = `perKey of TaskQueue ${metadata.name} lets ${limits.join(' and ')}`;
+    return { cause: 'KeyLimit', sentence: unique.length > 0 ? `${sentence}, and ${equal}` : sentence, command };
+  }
+  if (unique.length === 0) return undefined;
+  return { cause: 'EqualCall', sentence: `by unique of TaskQueue ${metadata.name}, ${equal}`, command };
+}
+
+/** What holds one parked task. Undefined if it needs nothing but a worker. */
+export function holdOf(
+  { reason, survivor }: Parked,
+  queue: { readonly namespace: string; readonly name: string },
+): Omit<Cause, 'sentence'> | undefined {
+  if (reason === 'Turn' || reason === 'Outcome') return undefined;
+  if (reason === 'MaxInFlight' || reason === 'RateLimit')
+    return { cause: 'KeyLimit', command: pluginCommand('keys', queue) };
+  if (survivor === undefined) return { cause: 'EqualCall' };
+  return { cause: 'EqualCall', command: pluginCommand('why', { ...queue, name: shellWord(`task/${survivor}`) }) };
+}
+
+export const unreadableWayOut =
+  'arguments that are pickled, compressed or very large cannot be read, so such tasks count as one key: send the key in a header, and name that in perKey.key, such as headers.tenant';

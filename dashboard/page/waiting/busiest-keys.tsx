@@ -1,0 +1,72 @@
+import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-words.ts';
+import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
+import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
+import { keyNotes, keysText } from '#core/why/why-keys.ts';
+import type { QueueRow } from '../../messages.ts';
+import { asProblem } from '../connection/problem.ts';
+import { dataPath, readJson } from '../connection/request.ts';
+import { useRemote } from '../connection/use-remote.ts';
+
+const REFRESH_MS = 10_000;
+
+/** The keys with the most tasks, for a queue with `perKey`. */
+export function BusiestKeys({ namespace, name, seen }: QueueRow) {
+  const path = seen.spec.perKey?.key;
+  const { value, problem } = useRemote(path && `${namespace}/${name}`, (signal) => readKeys(namespace, name, signal), {
+    everyMs: REFRESH_MS,
+  });
+  if (path === undefined) return null;
+  const { busiestKeys = [] } = value ?? {};
+  const areHidden = busiestKeys.some(({ line, key }) => line === 'Key' && key === undefined);
+  return (
+    <section aria-label="Busiest keys">
+      <h2>Busiest keys</h2>
+      <p className="faint">
+        {problem?.message ?? (value === undefined ? 'Counting…' : `${keysText(value)} at ${path}.`)}
+        {areHidden ? ` Keys are arguments of tasks: to see them, ask for the role edit in ${namespace}.` : ''}
+      </p>
+      {(value === undefined ? [] : keyNotes(seen, value)).map(({ sentence }) => (
+        <p key={sentence}>Note: {sentence}.</p>
+      ))}
+      {busiestKeys.length === 0 ? null : <KeyTable keys={busiestKeys} />}
+    </section>
+  );
+}
+
+function KeyTable({ keys }: { readonly keys: readonly BusyKey[] }) {
+  return (
+    <div className="durations">
+      <table>
+        <thead>
+          <tr>
+            {['Key', 'Waiting', 'Running', 'Merged'].map((title) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {keys.map((each, at) => (
+            <tr key={at}>
+              <th scope="row" className={each.key === undefined ? 'faint' : undefined}>
+                {keyCell(each)}
+              </th>
+              <td>{numberText(each.waiting)}</td>
+              <td>{numberText(each.running)}</td>
+              <td>{numberText(each.merged)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** Whoever may not see arguments gets the Backlog, which counts the keys without their names. */
+async function readKeys(namespace: string, name: string, signal: AbortSignal): Promise<BacklogFields> {
+  return readJson<BacklogFields>(dataPath('keybacklogs', namespace, name), signal).catch((error: unknown) => {
+    if (asProblem(error).kind !== 'Denied') throw error;
+    return readJson<BacklogFields>(dataPath('backlogs', namespace, name), signal);
+  });
+}

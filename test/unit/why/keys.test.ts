@@ -1,0 +1,133 @@
+import { describe, expect, test } from 'vitest';
+import { showWhy } from '#cli/kubectl/runs/why-command.ts';
+import { busiestKeys } from '#core/queue-contents/waiting/busiest-keys.ts';
+import { parkedOf, shownKey, type ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
+import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
+import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-task.ts';
+import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
+import { findTroubles } from '#core/why/troubles.ts';
+import { keyNotes } from '#core/why/why-keys.ts';
+import { whyPool } from '#core/why/why-pool.ts';
+import { whyQueue } from '#core/why/why-queue.ts';
+import { whyAttempt } from '#core/why/why-unqueued-task.ts';
+import { whyWaitingTask } from '#core/why/why-waiting-task.ts';
+import { pool, queue, workflow } from '../../support/why-objects.ts';
+import { listOf, performed } from '../cli/kubectl/stand-in-call.ts';
+
+const mutex = { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } };
+const pods = (busy: number, free: number) => ({ replicas: 1, readyReplicas: 1, slots: { busy, free } });
+const full = pool('big', pods(2, 0), { autoscaling: undefined, replicas: 1 });
+const [roomy, asleep] = [pool('big', pods(1, 3)), pool('big', { replicas: 0 })];
+const waits = (startable: number, spec: object = mutex) =>
+  queue('gpu', { waiting: 50, parked: 50, startable, rateOut: '6/m' }, spec);
+
+describe('the cause in a queue', () => {
+  test.each([
+    ['all keys are full, and so is the pool', waits(0), full, 'KeyLimit'],
+    ['a rate holds all, and the pool has no pod', waits(0, { perKey: { key: 'task', rateLimit: '1/h' } }), asleep, 'KeyLimit'],
+    ['a rate lets a few begin, beside free slots', waits(2, { perKey: { key: 'task', rateLimit: '10/m' } }), roomy, 'KeyLimit'],
+    ['all wait for quiet', waits(0, { unique: [{ task: 'index', debounce: '5s' }] }), asleep, 'EqualCall'],
+    ['keys would let some begin', waits(20), full, 'PoolTooSmall'],
+    ['keys would let some begin, and no pod is there', waits(20), asleep, 'PodsStarting'],
+    ['keys hold none', waits(50), roomy, 'Backlog'],
+    ['the queue is paused', waits(0, { ...mutex, paused: true }), roomy, 'QueuePaused'],
+  ])('if %s', (_, seen, serving, cause) => {
+    expect(whyQueue(seen, { queues: [seen], pools: [serving] }).cause).toBe(cause);
+  });
+
+  test('that is a key is no trouble of its pool', () => {
+    const around = { queues: [waits(0)], pools: [full] };
+    expect(findTroubles(around)).toEqual([]);
+    expect(whyPool(full, around).cause).toBe('KeyLimit');
+    expect(whyQueue(waits(0), around)).toEqual({
+      cause: 'KeyLimit',
+      sentence: '50 tasks wait: perKey of TaskQueue gpu lets 1 task of a key run at once',
+      command: 'kubectl arpeggio keys gpu -n ml',
+    });
+  });
+});
+
+const parkedTask = (facts: Partial<ParkedFacts>): QueuedTaskFields => ({
+  ...{ queue: 'gpu', task: 'index', taskId: 'x', position: 7, bytes: 1 },
+  parked: parkedOf({ reason: 'Turn', key: '=acme', ...facts }, '10/m'),
+});
+const ofMutex = { reason: 'MaxInFlight', ahead: 1_200, running: 1, maxInFlight: 1 } as const;
+
+describe('beside a pool that is too small, a parked task', () => {
+  const around = { queues: [waits(20)], pools: [full] };
+
+  test.each<[Partial<ParkedFacts>, string, string]>([
+    [ofMutex, 'KeyLimit', 'its key, behind 1,200 of key "acme": perKey.maxInFlight lets 1 run at once, and workers have 1'],
+    [{ reason: 'RateLimit', ahead: 0, soonestMs: 4_200 }, 'KeyLimit', 'its key, as the next of key "acme": perKey.rateLimit lets 10/m begin, this one in about 5s at the soonest'],
+    [{ reason: 'Debounce', key: '', soonestMs: 3_000 }, 'EqualCall', 'its debounce, which ends in about 3s at the soonest'],
+    [{ reason: 'EqualTask', survivor: 'y' }, 'EqualCall', 'the end of the equal task y, with key "acme"'],
+    [{ reason: 'Merged', key: '', survivor: 'y' }, 'EqualCall', 'the outcome of task y, into which it is merged'],
+  ])('with %o blames no pod', (facts, cause, words) => {
+    const sentence = `index x waits in TaskQueue gpu for ${words}`;
+    expect(whyWaitingTask(parkedTask(facts), around, 'ml')).toMatchObject({ cause, sentence });
+  });
+
+  test('that waits for its turn blames the pool, and an unreadable one gets the way out', () => {
+    const why = whyWaitingTask(parkedTask({ key: '?', ahead: 3 }), around, 'ml');
+    expect([why.cause, why.sentence]).toEqual(['PoolTooSmall', expect.stringContaining('behind 3 of the unreadable')]);
+    expect(why.others?.[0]?.sentence).toContain('send the key in a header');
+  });
+
+  test('that is a step blames no pod either', async () => {
+    const steps = [{ path: 'spec', task: 'index', state: 'Queued' as const, queue: 'gpu', taskId: 'x' }];
+    const run = workflow('Running', '', { state: 'Running', steps });
+    const found: Record<string, object> = {
+      ...{ nightly: run, taskqueues: listOf(around.queues), workerpools: listOf(around.pools) },
+      queuedtasks: listOf([{ metadata: { namespace: 'ml' }, ...parkedTask(ofMutex) }]),
+    };
+    const answer = ({ path }: { path: string }) => found[path.split('/').at(-1) ?? ''] ?? listOf([]);
+    const { out } = await performed(showWhy, { words: ['nightly'], answer });
+    expect(out).toMatch(/^index waits: in TaskQueue gpu for its key, behind 1,200 of key "acme".*\nTry: .* keys gpu/);
+    expect(out).not.toContain('WorkerPool');
+  });
+});
+
+test('an ended task that was merged names its survivor', () => {
+  const attempt = { task: 'index', taskId: 'x', state: 'Merged', mergedInto: 'y' } as TaskAttemptFields;
+  expect(whyAttempt(attempt, 'ml')).toEqual({
+    sentence: 'index x was merged into y, and got its outcome',
+    command: 'kubectl arpeggio tasks show y -n ml',
+  });
+});
+
+test.each([
+  ['=', { line: 'Key', key: '' }],
+  ['=?', { line: 'Key', key: '?' }],
+  ['=a\x1b[31m\n"\u202e\x9bä', { line: 'Key', key: String.raw`a\u001b[31m\n\"\u202e\u009b` + 'ä' }],
+  ['', { line: 'NoKey' }],
+  ['?', { line: 'Unreadable' }],
+])('the stored key %j is shown as text', (stored, shown) => {
+  expect(shownKey(stored)).toEqual(shown);
+});
+
+describe('the busiest keys', () => {
+  const count = (key: string, waiting: number) => ({ key, waiting, running: 0, merged: 0 });
+  const backlogOf = (keys: readonly ReturnType<typeof count>[], withNames = true): BacklogFields => ({
+    ...{ queueName: 'gpu', waiting: 0, scheduled: 0, dead: 0 },
+    ...busiestKeys({ keys, isWhole: true }, withNames),
+  });
+
+  test('are twenty, and always those without a key', () => {
+    const keys = [count('', 1), ...Array.from({ length: 30 }, (_, at) => count(`=tenant${at}`, at + 5))];
+    const { busiestKeys: shown = [], keys: number } = backlogOf(keys);
+    expect([number, shown.length, shown[0]?.key, shown.at(-1)?.line]).toEqual([30, 21, 'tenant29', 'NoKey']);
+    expect(JSON.stringify(backlogOf(keys, false))).not.toContain('tenant');
+  });
+
+  test.each([
+    ['a path at which no task has a key', backlogOf([count('', 9)]), 'no task in TaskQueue gpu has a key at kwargs.tenant'],
+    ['unreadable tasks', backlogOf([count('?', 9)]), 'cannot read the key of 9 of its tasks'],
+    ['the bound on RabbitMQ', { ...backlogOf([]), beyondMaxParked: 7 }, 'is reached, so 7 tasks wait in RabbitMQ'],
+  ])('show %s', (_, backlog, words) => {
+    expect(keyNotes(waits(0), backlog).map(({ sentence }) => sentence)).toEqual([expect.stringContaining(words)]);
+  });
+
+  test('may have some tasks without a key among them', () => {
+    expect(keyNotes(waits(0), backlogOf([count('', 9), count('=a', 1)]))).toEqual([]);
+  });
+});
