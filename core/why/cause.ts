@@ -18,9 +18,9 @@ export function causeIn(queue: QueueSeen, around: Surroundings): Cause {
   if (queue.spec.canvases !== undefined) return canvasBound(queue) ?? unknown('no bound holds its canvases back');
   const serving = poolsServing(queue, around);
   if (serving === undefined || serving.length === 0) return withoutPools(queue, around);
-  const able = serving.filter((pool) => poolStop(pool, around) === undefined);
+  const able = serving.filter((pool) => poolStop(pool, around, queue) === undefined);
   if (able.length > 0) return keyHold(queue, false) ?? inFlightLimit(queue) ?? paceOf(queue, able, around);
-  const stops = serving.flatMap((pool) => poolStop(pool, around) ?? []);
+  const stops = serving.flatMap((pool) => poolStop(pool, around, queue) ?? []);
   // A pool that somebody has stopped is the quicker way out than a broken one.
   return stops.reduce((best, stop) => (best.cause === 'PoolBroken' && stop.cause !== 'PoolBroken' ? stop : best));
 }
@@ -29,7 +29,7 @@ export function causeIn(queue: QueueSeen, around: Surroundings): Cause {
 export function blockersIn(queue: QueueSeen, around: Surroundings): readonly Cause[] {
   const first = causeIn(queue, around);
   if (!holdsUp(first)) return [];
-  const stops = (poolsServing(queue, around) ?? []).map((pool) => poolStops(pool, around));
+  const stops = (poolsServing(queue, around) ?? []).map((pool) => poolStops(pool, around, queue));
   const ofPools = stops.every((each) => each.length > 0) ? stops.flat() : [];
   const all = [first, ...pausesOf(queue, around), ...ofPools];
   // The pools of a broken connection only repeat that.
@@ -87,10 +87,10 @@ function withoutPools(queue: QueueSeen, around: Surroundings): Cause {
 }
 
 /** The working pools on the connection of the queue. */
-function poolsThatCouldServe({ spec }: QueueSeen, around: Surroundings): readonly PoolSeen[] {
+function poolsThatCouldServe(queue: QueueSeen, around: Surroundings): readonly PoolSeen[] {
   const { queues = [], pools = [] } = around;
-  const near = new Set(queues.filter((each) => each.spec.connection === spec.connection).map((q) => q.metadata.name));
-  return pools.filter((pool) => poolStop(pool, around) === undefined && pool.spec.queues.every((q) => near.has(q)));
+  const near = new Set(queues.filter((each) => each.spec.connection === queue.spec.connection).map((q) => q.metadata.name));
+  return pools.filter((pool) => poolStop(pool, around, queue) === undefined && pool.spec.queues.every((q) => near.has(q)));
 }
 
 /** The cause if some pools can take the tasks. */

@@ -1,17 +1,27 @@
 import { defined } from '#core/base/defined.ts';
+import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { createQueueCommand, describeCommand, pluginCommand, podsCommand, scaleCommand } from './commands.ts';
 import { rootIn } from './root.ts';
-import { conditionOf, type Cause, type PoolFault, type PoolSeen, type Surroundings } from './why.ts';
+import { conditionOf, type Cause, type PoolFault, type PoolSeen, type QueueSeen, type Surroundings } from './why.ts';
 
-/** Why a pool takes no task at all. Undefined if it takes some, or will by itself. */
-export function poolStop(pool: PoolSeen, around: Surroundings): Cause | undefined {
-  return poolStops(pool, around)[0];
+/** Why a pool takes no task of a queue at all. Undefined if it takes some, or will by itself. */
+export function poolStop(pool: PoolSeen, around: Surroundings, queue: QueueSeen): Cause | undefined {
+  return poolStops(pool, around, queue)[0];
 }
 
 /** Every reason for that. */
-export function poolStops(pool: PoolSeen, around: Surroundings): readonly Cause[] {
-  return [...chosenStops(pool), ...faultCauses(pool, around).filter(({ cause }) => cause === 'PoolBroken')];
+export function poolStops(pool: PoolSeen, around: Surroundings, queue: QueueSeen): readonly Cause[] {
+  const broken = faultCauses(pool, around).filter(({ cause }) => cause === 'PoolBroken');
+  return [...chosenStops(pool), ...broken, ...(isKeyed(queue) ? tooOldWorkers(pool) : [])];
+}
+
+/** Their pods run, and they serve the queues without `perKey` and `unique` as before. */
+export function tooOldWorkers(pool: PoolSeen): readonly Cause[] {
+  const [{ name }, ready] = [pool.metadata, conditionOf(pool, 'Ready')];
+  if (ready?.reason !== 'WorkersTooOld') return [];
+  const sentence = `WorkerPool ${name} cannot run tasks by key: ${ready.message}`;
+  return [{ cause: 'PoolBroken', pool: name, sentence, command: describeCommand('workerpools', pool.metadata) }];
 }
 
 /** How somebody has stopped the pool. */
@@ -38,7 +48,8 @@ export function faultCause(pool: PoolSeen, around: Surroundings): Cause | undefi
 export function faultCauses(pool: PoolSeen, { firstHand }: Surroundings): readonly Cause[] {
   const faults = firstHand === undefined ? shownFaults(pool) : [firstHand.faultOf(pool) ?? []].flat();
   const { name } = pool.metadata;
-  return faults.map((fault) => ({
+  const ofPods = faults.filter(({ reason }) => reason !== 'WorkersTooOld');
+  return ofPods.map((fault) => ({
     cause: fault.running === 0 ? 'PoolBroken' : 'PoolCannotGrow',
     pool: name,
     sentence: `WorkerPool ${name} cannot run ${fault.running === 0 ? 'its pods' : 'all its pods'}: ${fault.message}`,

@@ -3,7 +3,7 @@ import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
 import type { BusyKey } from '../resources/queue-contents/parked.ts';
 import { editCommand } from './commands.ts';
 import { unreadableWayOut } from './key-waits.ts';
-import { tasksWait, type QueueSeen, type Why } from './why.ts';
+import { conditionOf, tasksWait, type QueueSeen, type Why } from './why.ts';
 
 /** `3 keys`, or `more than 50,000 keys` */
 export function keysText({ keys = 0, hasMoreKeys }: BacklogFields): string {
@@ -18,8 +18,9 @@ export function busiestText(backlog: BacklogFields): string | undefined {
   return `of ${keysText(backlog)}, the busiest ${first.key === undefined ? 'has' : `is ${keyText(first)} with`} ${counts}`;
 }
 
-/** What keeps the rules by key of a queue from doing what their author expects. */
-export function keyNotes({ metadata, spec }: QueueSeen, backlog: BacklogFields): readonly Why[] {
+/** What keeps the rules by key of a queue from doing what their author expects, beyond what its status says. */
+export function keyNotes(queue: QueueSeen, backlog: BacklogFields): readonly Why[] {
+  const { metadata } = queue;
   const { busiestKeys = [], keys, beyondMaxParked } = backlog;
   const [name, command] = [`TaskQueue ${metadata.name}`, editCommand('taskqueues', metadata)];
   const tasksIn = (wanted: BusyKey['line']): number =>
@@ -34,9 +35,13 @@ export function keyNotes({ metadata, spec }: QueueSeen, backlog: BacklogFields):
     notes.push({ sentence, command });
   }
   // Beside tasks with keys, those without are most likely meant to have none.
-  if (keys === 0 && tasksIn('NoKey') > 0) {
-    const sentence = `no task in ${name} has a key at ${spec.perKey?.key ?? ''}, so no limit of perKey holds; check the path, and whether callers pass that argument by name or by position`;
-    notes.push({ sentence, command });
-  }
-  return notes;
+  return keys === 0 && tasksIn('NoKey') > 0 ? [...notes, ...wrongPath(queue)] : notes;
+}
+
+function wrongPath(queue: QueueSeen): readonly Why[] {
+  const { metadata, spec } = queue;
+  // With many such tasks, the condition says it already.
+  if (conditionOf(queue, 'Ready')?.reason === 'KeyNotFound') return [];
+  const sentence = `no task in TaskQueue ${metadata.name} has a key at ${spec.perKey?.key ?? ''}, so no limit of perKey holds; check the path, and whether callers pass that argument by name or by position`;
+  return [{ sentence, command: editCommand('taskqueues', metadata) }];
 }

@@ -4,7 +4,7 @@ import { describeCommand, doctorCommand } from './commands.ts';
 import { queuesByName } from './look-up.ts';
 import { withGuesses } from './pods-ahead.ts';
 import { slotsText, startingPods } from './pool-room.ts';
-import { chosenStops, faultCauses } from './pool-stop.ts';
+import { chosenStops, faultCauses, tooOldWorkers } from './pool-stop.ts';
 import { troubleOf } from './root.ts';
 import { together, warningsOf, worstOf } from './together.ts';
 import { behind, conditionOf, counted, tasksWait, waitingIn } from './why.ts';
@@ -28,7 +28,8 @@ export function whyPool(pool: PoolSeen, around: Surroundings = {}): Why {
 
 /** All that is wrong with the pool itself. It is too small only if that is why tasks of one of its queues wait. */
 export function poolTroubles(pool: PoolSeen, around: Surroundings = {}): readonly Trouble[] {
-  const own = [...chosenStops(pool), ...faultCauses(pool, around)].map(({ root, ...cause }) => troubleOf(cause, root));
+  const stops = [...chosenStops(pool), ...faultCauses(pool, around), ...tooOldWorkers(pool)];
+  const own = stops.map(({ root, ...cause }) => troubleOf(cause, root));
   const ofPods = own.length > 0 ? own : tooSmall(pool, around);
   return [...ofPods, ...beatTroubles(pool), ...unsafeSetting(pool), ...missedRuns(pool)];
 }

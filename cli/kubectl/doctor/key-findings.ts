@@ -1,11 +1,11 @@
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { keyHold } from '#core/why/key-waits.ts';
 import { busiestText, keyNotes } from '#core/why/why-keys.ts';
-import { behind, tasksWait } from '#core/why/why.ts';
+import { behind, tasksWait, type Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { isSet, type Call } from '../call.ts';
 import type { Queue } from '../fleet/chosen-queues.ts';
-import { readKeys } from '../fleet/read-keys.ts';
+import { readKeys, type QueueKeys } from '../fleet/read-keys.ts';
 import { kinds, listAll } from '../objects.ts';
 import type { Finding } from './finding.ts';
 
@@ -17,14 +17,18 @@ export async function keyFindings(call: Call): Promise<readonly Finding[]> {
     const { name, namespace } = queue.metadata;
     const about = `queue/${name}${isSet(call, 'allNamespaces') ? ` in ${namespace}` : ''}`;
     const keys = await readKeys(call, queue.metadata).catch(unlessRefused);
-    const hold = keyHold(queue, false);
-    if (hold !== undefined) {
-      const sentence = [hold.sentence, (keys && busiestText(keys)) ?? []].flat().join('; ');
-      findings.push({ about, state: 'Good', ...behind(tasksWait(queue.status?.parked ?? 0), { ...hold, sentence }) });
-    }
+    findings.push(...held(queue, keys).map((why): Finding => ({ about, state: 'Good', ...why })));
     for (const note of keys === undefined ? [] : keyNotes(queue, keys)) findings.push({ about, state: 'Note', ...note });
   }
   return findings;
+}
+
+function held(queue: Queue, keys: QueueKeys | undefined): readonly Why[] {
+  const { parked = 0, startable = parked } = queue.status ?? {};
+  const hold = startable < parked ? keyHold(queue, true) : undefined;
+  if (hold === undefined) return [];
+  const sentence = [hold.sentence, (keys && busiestText(keys)) ?? []].flat().join('; ');
+  return [behind(tasksWait(parked - startable), { ...hold, sentence })];
 }
 
 /** The checks of the objects, of the data API and of the caller's rights speak of that. */

@@ -34,7 +34,8 @@ export async function showKeys(call: Call): Promise<number> {
     terminal.out(`${at === 0 ? '' : '\n'}${plainLine(headOf(call, queue, keys))}\n`);
     const { busiestKeys = [] } = keys;
     if (busiestKeys.length > 0) printTable(busiestKeys, columns, { terminal, isWide: true });
-    for (const { sentence } of keyNotes(queue, keys)) terminal.out(`Note: ${plainLine(sentence)}\n`);
+    const notes = keyNotes({ metadata: queue.metadata, spec: queue.spec }, keys);
+    for (const { sentence } of notes) terminal.out(`Note: ${plainLine(sentence)}\n`);
   }
   return outcomes.Succeeded;
 }

@@ -11,7 +11,7 @@ import { whyPool } from '#core/why/why-pool.ts';
 import { whyQueue } from '#core/why/why-queue.ts';
 import { whyAttempt } from '#core/why/why-unqueued-task.ts';
 import { whyWaitingTask } from '#core/why/why-waiting-task.ts';
-import { pool, queue, workflow } from '../../support/why-objects.ts';
+import { condition, pool, queue, workflow } from '../../support/why-objects.ts';
 import { listOf, performed } from '../cli/kubectl/stand-in-call.ts';
 
 const mutex = { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } };
@@ -33,6 +33,20 @@ describe('the cause in a queue', () => {
     ['the queue is paused', waits(0, { ...mutex, paused: true }), roomy, 'QueuePaused'],
   ])('if %s', (_, seen, serving, cause) => {
     expect(whyQueue(seen, { queues: [seen], pools: [serving] }).cause).toBe(cause);
+  });
+
+  test('with rules by key is a pool whose workers are too old, which holds up no other queue', () => {
+    const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
+    const old = pool('big', { ...pods(0, 2), conditions });
+    const around = { queues: [waits(0)], pools: [old] };
+    const sentence = 'WorkerPool big cannot run tasks by key: they are old';
+    expect(whyQueue(waits(0), around).sentence).toBe(`50 tasks wait: ${sentence}`);
+    expect(findTroubles(around)).toMatchObject([{ name: 'big', why: { sentence }, sufferers: [{ name: 'gpu' }] }]);
+    const plain = queue('gpu', { waiting: 5, rateOut: '6/m' });
+    expect(whyQueue(plain, { queues: [plain], pools: [old] })).toEqual({
+      cause: 'Backlog',
+      sentence: expect.not.stringContaining('old') as string,
+    });
   });
 
   test('that is a key is no trouble of its pool', () => {
