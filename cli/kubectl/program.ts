@@ -8,7 +8,8 @@ import { openCluster } from './cluster.ts';
 import { complete, completionScript } from './complete.ts';
 import { failureText } from './failure-text.ts';
 import { outcomes } from './outcome.ts';
-import { subcommands, type Subcommand } from './subcommands.ts';
+import type { Subcommand } from './subcommand.ts';
+import { subcommands } from './subcommands.ts';
 
 const examples = `
 Examples

@@ -32,7 +32,12 @@ export function showStrayBacklog(namespace: string, queueName: string, stray: St
 }
 
 const keyedColumns: readonly Column<BacklogFields>[] = [
-  { name: 'Parked', type: 'integer', description: 'Waiting tasks that are sorted by key.', cell: ({ parked }) => parked },
+  {
+    name: 'Parked',
+    type: 'integer',
+    description: 'Waiting tasks that are sorted by key.',
+    cell: ({ parked }) => parked,
+  },
   { name: 'Merged', type: 'integer', description: 'Calls that were merged into others.', cell: ({ merged }) => merged },
 ];
 
@@ -42,7 +47,11 @@ export const keyBacklogColumns: readonly Column<KeyBacklog>[] = [
   {
     name: 'Busiest',
     description: 'The three keys with the most tasks, and how many of them wait.',
-    cell: ({ busiestKeys }) => busiestKeys?.slice(0, 3).map((each) => `${keyCell(each)} ${each.waiting}`).join(', '),
+    cell: ({ busiestKeys }) =>
+      busiestKeys
+        ?.slice(0, 3)
+        .map((each) => `${keyCell(each)} ${each.waiting}`)
+        .join(', '),
   },
 ];
 

@@ -82,15 +82,20 @@ function withoutPools(queue: QueueSeen, around: Surroundings): Cause {
         : `kubectl arpeggio pools -n ${namespace}`,
     };
   }
-  if (around.pools === undefined) return keyHold(queue, false) ?? inFlightLimit(queue) ?? unknown('no WorkerPool can be seen');
+  if (around.pools === undefined)
+    return keyHold(queue, false) ?? inFlightLimit(queue) ?? unknown('no WorkerPool can be seen');
   return unknown(`no WorkerPool serves TaskQueue ${name}, but a Celery worker outside of pools may`);
 }
 
 /** The working pools on the connection of the queue. */
 function poolsThatCouldServe(queue: QueueSeen, around: Surroundings): readonly PoolSeen[] {
   const { queues = [], pools = [] } = around;
-  const near = new Set(queues.filter((each) => each.spec.connection === queue.spec.connection).map((q) => q.metadata.name));
-  return pools.filter((pool) => poolStop(pool, around, queue) === undefined && pool.spec.queues.every((q) => near.has(q)));
+  const near = new Set(
+    queues.filter((each) => each.spec.connection === queue.spec.connection).map((q) => q.metadata.name),
+  );
+  return pools.filter(
+    (pool) => poolStop(pool, around, queue) === undefined && pool.spec.queues.every((q) => near.has(q)),
+  );
 }
 
 /** The cause if some pools can take the tasks. */

@@ -1,6 +1,6 @@
 import type { Parked } from '../resources/queue-contents/parked.ts';
 import { pluginCommand, shellWord } from './commands.ts';
-import { counted, type Cause, type QueueSeen } from './why.ts';
+import { counted, type Cause, type QueueSeen, type Why } from './why.ts';
 
 /**
  * The cause if `perKey` or `unique` holds the tasks of a queue back, so that no further pod would help. It names no key,
@@ -42,3 +42,8 @@ export function holdOf(
 
 export const unreadableWayOut =
   'arguments that are pickled, compressed or very large cannot be read, so such tasks count as one key: send the key in a header, and name that in perKey.key, such as headers.tenant';
+
+/** Undefined unless the key of the task cannot be read. */
+export function wayOutFor(parked: Parked | undefined): Why | undefined {
+  return parked?.line === 'Unreadable' ? { sentence: unreadableWayOut } : undefined;
+}

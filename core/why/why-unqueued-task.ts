@@ -16,19 +16,23 @@ const happened: Readonly<Record<TaskAttemptState, string>> = {
   Requeued: 'was put back',
   Ignored: 'ended with Ignore',
   Replaced: 'replaced itself',
+  Merged: 'was merged',
   Unknown: 'ended in an unknown way',
 };
 
 /** What became of the latest attempt of a task. */
 export function whyAttempt(attempt: TaskAttemptFields, namespace: string): Why {
-  const { task, taskId, state, pod, endTime, error } = attempt;
+  const { task, taskId, state, pod, endTime, error, mergedInto } = attempt;
   const where = `${pod === undefined ? '' : ` in pod ${pod}`}${endTime === undefined ? '' : ` at ${endTime}`}`;
-  const into = attempt.mergedInto === undefined ? happened[state] : `was merged into ${attempt.mergedInto}, and got its outcome`;
-  const sentence = [`${task} ${taskId} ${into}${where}`, error, adviceFor(attempt)]
+  const into = mergedInto === undefined ? '' : ` into ${mergedInto}, and got its outcome`;
+  const sentence = [`${task} ${taskId} ${happened[state]}${into}${where}`, error, adviceFor(attempt)]
     .filter((part) => part !== undefined)
     .join(': ');
   if (state === 'Succeeded') return { sentence };
-  return { sentence, command: `kubectl arpeggio tasks show ${shellWord(attempt.mergedInto ?? taskId)} -n ${namespace}` };
+  return {
+    sentence,
+    command: `kubectl arpeggio tasks show ${shellWord(mergedInto ?? taskId)} -n ${namespace}`,
+  };
 }
 
 /** For a task that has a result although no pool began it, like the body of a chord whose member failed. */

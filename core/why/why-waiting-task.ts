@@ -1,6 +1,6 @@
 import { placeText } from '../queue-contents/waiting/waiting-words.ts';
 import type { QueuedTaskFields } from '../resources/queue-contents/queued-task.ts';
-import { holdOf, unreadableWayOut } from './key-waits.ts';
+import { holdOf, wayOutFor } from './key-waits.ts';
 import { queuesByName } from './look-up.ts';
 import { together } from './together.ts';
 import { whyQueue } from './why-queue.ts';
@@ -16,7 +16,7 @@ export function whyWaitingTask(task: QueuedTaskFields, around: Surroundings, nam
   }
   const [queue] = queuesByName(around.queues ?? [], [task.queue]);
   const why = withQueue(task, { place, namespace }, queue && whyQueue(queue, around));
-  return together([why, task.parked?.line === 'Unreadable' ? { sentence: unreadableWayOut } : undefined]);
+  return together([why, wayOutFor(task.parked)]);
 }
 
 function withQueue(

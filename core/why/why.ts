@@ -88,7 +88,16 @@ export interface QueueSeen {
   readonly metadata: Identity;
   readonly spec: Pick<
     TaskQueueSpec,
-    'connection' | 'queueName' | 'paused' | 'maxInFlight' | 'rateLimit' | 'etaWaitsIn' | 'canvases' | 'routes' | 'perKey' | 'unique'
+    | 'connection'
+    | 'queueName'
+    | 'paused'
+    | 'maxInFlight'
+    | 'rateLimit'
+    | 'etaWaitsIn'
+    | 'canvases'
+    | 'routes'
+    | 'perKey'
+    | 'unique'
   >;
   readonly status?: TaskQueueStatus;
 }

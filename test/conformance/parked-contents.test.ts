@@ -18,7 +18,8 @@ async function lab(rules: Rules) {
 
 const key = 'kwargs.tenant';
 const tenants = (ids: string): readonly string[] => ids.split(' ').map((id) => ofTenant(id));
-const many = (count: number, start: string): string[] => Array.from({ length: count }, (_, at) => ofTenant(start + at));
+const many = (count: number, start: string): string[] =>
+  Array.from({ length: count }, (_, at) => ofTenant(`${start}${at}`));
 const pickled = (id: string): string => call(id).replace('application/json', 'application/x-python-serialize');
 const idOf = ({ entry }: FoundMessage): string => messageId(entry.tail ?? entry.head) ?? '';
 const factsOf = (found: readonly FoundMessage[]) => Object.fromEntries(found.map((each) => [idOf(each), each.parked]));
@@ -76,14 +77,22 @@ describe('a search', () => {
     const one = await worker();
     await one.end((await one.claim(9)).filter(({ text }) => messageId(text) === 'b1'));
     await send([...tenants('c1'), call('n1')]);
-    await expect.poll(async () => tend().then(() => searchAll(waiting).then(factsOf))).toEqual({
-      a2: { reason: 'MaxInFlight', key: '=a', ahead: 0, running: 1, maxInFlight: 1 },
-      a3: { reason: 'MaxInFlight', key: '=a', ahead: 1, running: 1, maxInFlight: 1 },
-      b2: { reason: 'RateLimit', key: '=b', ahead: 0, running: 0, soonestMs: expect.closeTo(3_600_000, -6) as number },
-      p2: { reason: 'MaxInFlight', key: '?', ahead: 0, running: 1, maxInFlight: 1 },
-      c1: { reason: 'Turn', key: '=c', ahead: 0, running: 0 },
-      n1: { reason: 'Turn', key: '', ahead: 0, running: 0 },
-    });
+    await expect
+      .poll(async () => tend().then(() => searchAll(waiting).then(factsOf)))
+      .toEqual({
+        a2: { reason: 'MaxInFlight', key: '=a', ahead: 0, running: 1, maxInFlight: 1 },
+        a3: { reason: 'MaxInFlight', key: '=a', ahead: 1, running: 1, maxInFlight: 1 },
+        b2: {
+          reason: 'RateLimit',
+          key: '=b',
+          ahead: 0,
+          running: 0,
+          soonestMs: expect.closeTo(3_600_000, -6) as number,
+        },
+        p2: { reason: 'MaxInFlight', key: '?', ahead: 0, running: 1, maxInFlight: 1 },
+        c1: { reason: 'Turn', key: '=c', ahead: 0, running: 0 },
+        n1: { reason: 'Turn', key: '', ahead: 0, running: 0 },
+      });
     await setRules({ perKey: { key } });
     expect(factsOf(await searchAll(waiting))['a3']).toEqual({ reason: 'Turn', key: '=a', ahead: 1, running: 1 });
   });

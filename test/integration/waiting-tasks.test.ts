@@ -180,8 +180,9 @@ describe('in a queue with perKey and unique', () => {
     await client.lpush('tenants', textOf('pickled', 'report').replace('application/json', 'application/x-pickle'));
     // The operator sorts only the queues of pools.
     const lines = new RedisLines({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
-    await expect.poll(async () => (await lines.tend('tenants', 0)).parked, within).toBe(604);
-    await expect.poll(() => said('queues', 'tenants', asViewer), within).toMatch(/tenants +604 /);
+    await until('all is sorted', within.timeout, async () => (await lines.tend('tenants', 0)).parked === 604);
+    const depth = () => kubectl('get', 'tq', 'tenants', asViewer, '-o', 'jsonpath={.status.waiting}').catch(String);
+    await until('a viewer sees the count', within.timeout, async () => (await depth()) === '604');
   });
 
   test('tasks are found with what they wait for, and only those who may see arguments get a key', async () => {
@@ -202,7 +203,9 @@ describe('in a queue with perKey and unique', () => {
     expect(keys).toContain('queue tenants: 604 waiting, 604 parked, 2 keys at args[0], 2 merged so far');
     expect(keys.replaceAll(/ +/g, ' ')).toContain(`600 0 0 ${secret}\n3 0 2 "quiet"\n1 0 0 (unreadable)\n`);
     expect(doctor).toMatch(/Note +queue\/tenants: TaskQueue tenants cannot read the key of 1 .* in a header/);
-    expect(table.split('\n')[1]?.replaceAll(/ +/g, ' ')).toBe(`tenants 604 2 2 ${secret} 600, "quiet" 3, (unreadable) 1`);
+    expect(table.split('\n')[1]?.replaceAll(/ +/g, ' ')).toBe(
+      `tenants 604 2 2 ${secret} 600, "quiet" 3, (unreadable) 1`,
+    );
     expect(ofViewer[0]).toMatch(/600 +0 +0 +\(hidden\)/);
     expect(ofViewer[1]).toContain('of 2 keys, the busiest has 600 waiting and 0 running');
     expect(ofViewer[2]).toContain('"waiting": 600');

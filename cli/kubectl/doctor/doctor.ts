@@ -24,7 +24,9 @@ export async function examine(call: Call): Promise<number> {
         attempt('data API', () => dataApiAnswers(call)),
         attempt('your rights', () => rightsAreThere(call)),
       ])),
-      ...(await Promise.all([objectFindings(call), keyFindings(call), deathFindings(call), strayFindings(call)])).flat(),
+      ...(
+        await Promise.all([objectFindings(call), keyFindings(call), deathFindings(call), strayFindings(call)])
+      ).flat(),
     );
   }
   const shown = findings.map((finding) => inTypedContext(call, finding));

@@ -18,7 +18,8 @@ export async function keyFindings(call: Call): Promise<readonly Finding[]> {
     const about = `queue/${name}${isSet(call, 'allNamespaces') ? ` in ${namespace}` : ''}`;
     const keys = await readKeys(call, queue.metadata).catch(unlessRefused);
     findings.push(...held(queue, keys).map((why): Finding => ({ about, state: 'Good', ...why })));
-    for (const note of keys === undefined ? [] : keyNotes(queue, keys)) findings.push({ about, state: 'Note', ...note });
+    for (const note of keys === undefined ? [] : keyNotes(queue, keys))
+      findings.push({ about, state: 'Note', ...note });
   }
   return findings;
 }

@@ -50,7 +50,9 @@ async function keyedQueues(call: Call): Promise<readonly TaskQueue[]> {
 async function keysOf(call: Call, { metadata }: TaskQueue): Promise<QueueKeys> {
   const keys = await readKeys(call, metadata);
   if (keys !== undefined) return keys;
-  throw new Unusable(`the data API does not count the keys of queue ${metadata.name}; kubectl arpeggio doctor says why`);
+  throw new Unusable(
+    `the data API does not count the keys of queue ${metadata.name}; kubectl arpeggio doctor says why`,
+  );
 }
 
 function headOf(call: Call, { metadata, spec }: TaskQueue, keys: QueueKeys): string {

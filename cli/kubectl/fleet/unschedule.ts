@@ -44,7 +44,7 @@ async function release(call: Call, queue: Queue): Promise<void> {
   await patchSpec(call.cluster.client, kinds.queue, queue, { etaWaitsIn: 'Worker', perKey: null, unique: null });
   const rules = rulesOf(queue);
   if (rules === undefined) return;
-  const { sentence, command = '' } = inTypedContext(call, {
+  const { sentence, command } = inTypedContext(call, {
     sentence: `${nameOf(queue)}: removed ${Object.keys(rules).join(' and ')}; this undoes that:`,
     command: patchCommand('taskqueues', queue.metadata, rules),
   });
@@ -54,7 +54,10 @@ async function release(call: Call, queue: Queue): Promise<void> {
 /** Empty if nothing is left. As long as `parked` is there at all, the rules hold and further messages may be parked. */
 function leftText({ scheduled, parked }: BacklogFields): string {
   const ofKeys = parked === 0 ? 'its rules by key in force' : `${parked} parked messages`;
-  const parts = [...(scheduled === 0 ? [] : [`${scheduled} scheduled messages`]), ...(parked === undefined ? [] : [ofKeys])];
+  const parts = [
+    ...(scheduled === 0 ? [] : [`${scheduled} scheduled messages`]),
+    ...(parked === undefined ? [] : [ofKeys]),
+  ];
   return parts.join(' and ');
 }
 

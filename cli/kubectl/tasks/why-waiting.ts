@@ -3,7 +3,7 @@ import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { namesText, numberText, parkedText, placeText } from '#core/queue-contents/waiting/waiting-words.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { holdOf, unreadableWayOut } from '#core/why/key-waits.ts';
+import { holdOf, wayOutFor } from '#core/why/key-waits.ts';
 import { together } from '#core/why/together.ts';
 import { busiestText, keyNotes } from '#core/why/why-keys.ts';
 import { whereElse, whyAttempt, whyResult } from '#core/why/why-unqueued-task.ts';
@@ -60,7 +60,7 @@ export async function whyWithStep(call: Call, workflow: Workflow, around: Surrou
   const heldTask = holdsUp(why) ? undefined : heldTaskOf(found);
   const held = heldTask && whyWorkflow(workflow, { ...around, heldTask });
   const placed = { ...why, sentence: `${why.sentence}; ${found.task} ${placeText(found)}` };
-  return together([held ?? placed, found.parked?.line === 'Unreadable' ? { sentence: unreadableWayOut } : undefined]);
+  return together([held ?? placed, wayOutFor(found.parked)]);
 }
 
 function heldTaskOf({ metadata: { namespace }, queue, taskId, parked }: WaitingTask): Surroundings['heldTask'] {

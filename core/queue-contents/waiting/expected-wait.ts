@@ -18,6 +18,10 @@ export function secondsFor(tasks: number, { spec, status = {} }: PacedQueue): nu
   return spec.paused === true || perSecond === 0 ? undefined : Math.ceil(tasks / perSecond);
 }
 
+function secondsInOrder(tasks: number, queue: PacedQueue): number | undefined {
+  return isKeyed(queue) ? undefined : secondsFor(tasks, queue);
+}
+
 export interface WaitingAt {
   readonly position: number;
   readonly isScheduled: boolean;
@@ -29,8 +33,8 @@ export function expectedWaitSeconds(task: WaitingAt, queue: PacedQueue, nowMs: n
   const untilEta = Math.ceil((msOf(task.eta ?? '') - nowMs) / 1_000) || 0;
   // When it is due, a scheduled task goes behind all that wait.
   const tasks = task.isScheduled ? queue.status?.waiting : task.position;
-  if (tasks === undefined || queue.spec.paused === true || (tasks > 0 && isKeyed(queue))) return undefined;
+  if (tasks === undefined || queue.spec.paused === true) return undefined;
   if (tasks === 0) return untilEta > 0 ? untilEta : undefined;
-  const seconds = secondsFor(tasks, queue);
+  const seconds = secondsInOrder(tasks, queue);
   return seconds === undefined ? undefined : Math.max(seconds, untilEta);
 }

@@ -16,20 +16,31 @@ export function BusiestKeys({ namespace, name, seen }: QueueRow) {
     everyMs: REFRESH_MS,
   });
   if (path === undefined) return null;
-  const { busiestKeys = [] } = value ?? {};
-  const areHidden = busiestKeys.some(({ line, key }) => line === 'Key' && key === undefined);
   return (
     <section aria-label="Busiest keys">
       <h2>Busiest keys</h2>
+      {problem === undefined ? null : <p className="faint">{problem.message}</p>}
+      {value === undefined ? null : <Counts queue={seen} backlog={value} />}
+    </section>
+  );
+}
+
+function Counts({ queue, backlog }: { readonly queue: QueueRow['seen']; readonly backlog: BacklogFields }) {
+  const { busiestKeys = [] } = backlog;
+  const areHidden = busiestKeys.some(({ line, key }) => line === 'Key' && key === undefined);
+  return (
+    <>
       <p className="faint">
-        {problem?.message ?? (value === undefined ? 'Counting…' : `${keysText(value)} at ${path}.`)}
-        {areHidden ? ` Keys are arguments of tasks: to see them, ask for the role edit in ${namespace}.` : ''}
+        {keysText(backlog)} at <code>{queue.spec.perKey?.key}</code>.
+        {areHidden
+          ? ` Keys are arguments of tasks: to see them, ask for the role edit in ${queue.metadata.namespace}.`
+          : ''}
       </p>
-      {(value === undefined ? [] : keyNotes(seen, value)).map(({ sentence }) => (
+      {keyNotes(queue, backlog).map(({ sentence }) => (
         <p key={sentence}>Note: {sentence}.</p>
       ))}
       {busiestKeys.length === 0 ? null : <KeyTable keys={busiestKeys} />}
-    </section>
+    </>
   );
 }
 

@@ -33,7 +33,11 @@ function seenOf({ metadata, spec, status = {} }: TaskQueue): QueueSeen {
   const routes = conditionOf({ status }, 'Ready')?.reason === 'RouteConflict' ? spec.routes : undefined;
   return {
     metadata: identityOf(metadata),
-    spec: { connection, ...defined({ queueName, paused, maxInFlight, rateLimit, etaWaitsIn, canvases, routes }), ...defined({ perKey, unique }) },
+    spec: {
+      connection,
+      ...defined({ queueName, paused, maxInFlight, rateLimit, etaWaitsIn, canvases, routes }),
+      ...defined({ perKey, unique }),
+    },
     status,
   };
 }

@@ -33,7 +33,9 @@ async function hiddenIn({ name, connection, contents }: OpenQueue, waiting: numb
   if (count === undefined) return [`TaskQueue ${name} cannot be searched: ${shows}; kubectl get backlogs counts them`];
   if (waiting <= count.parked) return [];
   const why = count.isFull ? 'because its maxParked is reached' : 'and are not parked yet';
-  return [`TaskQueue ${name}: ${numberText(waiting - count.parked)} of its tasks stay in ${traits.name} ${why}; ${shows}`];
+  return [
+    `TaskQueue ${name}: ${numberText(waiting - count.parked)} of its tasks stay in ${traits.name} ${why}; ${shows}`,
+  ];
 }
 
 function unseenIn({ queue, taskQueue, search }: Searched, choice: WaitingChoice, scheduled: number): readonly string[] {

@@ -193,20 +193,30 @@ test('the page of a queue shows its busiest keys as text, and a viewer only thei
   const calls = ['["<b>acme</b>\\u202e"]', '["<b>acme</b>\\u202e"]', `["${'long'.repeat(45)}"]`, '[]'];
   const common = { task: 'index', queue: 'tenants', kwargsText: '{}' as JsonText };
   for (const [at, args] of calls.entries())
-    await client.lpush('tenants', encodeTaskMessage({ ...common, id: `t${at}`, deliveryTag: `t${at}`, argsText: args as JsonText }));
+    await client.lpush(
+      'tenants',
+      encodeTaskMessage({ ...common, id: `t${at}`, deliveryTag: `t${at}`, argsText: args as JsonText }),
+    );
   // The operator sorts only the queues of pools.
   const lines = new RedisLines({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
   await expect.poll(async () => (await lines.tend('tenants', 0)).parked, patient).toBe(4);
   const [editor, viewer] = [await open('#/queues/shop/tenants'), await open('#/queues/shop/tenants', 'viewer')];
-  const cells = (page: Page) => () => page.getByRole('region', { name: 'Busiest keys' }).locator('tbody tr > *').allTextContents();
-  const rows = (first: string, last: string) => [...[first, '2', '0', '1'], ...['(no key)', '1', '0', '0'], ...[last, '1', '0', '0']];
+  const cells = (page: Page) => () =>
+    page.getByRole('region', { name: 'Busiest keys' }).locator('tbody tr > *').allTextContents();
+  const rows = (first: string, last: string) => [
+    ...[first, '2', '0', '1'],
+    ...['(no key)', '1', '0', '0'],
+    ...[last, '1', '0', '0'],
+  ];
   await expect.poll(cells(editor), patient).toEqual(rows(String.raw`"<b>acme</b>\u202e"`, `"${'long'.repeat(45)}"`));
   await editor.getByText(/waits for the outcome of task t0, into which it is merged/).waitFor();
-  await editor.locator('.figures > div').filter({ hasText: /^Merged1$/ }).waitFor();
+  await editor
+    .locator('.figures > div')
+    .filter({ hasText: /^Merged1$/ })
+    .waitFor();
   expect(await tooWideIn(editor)).toEqual([]);
   await expect.poll(cells(viewer), patient).toEqual(rows('(hidden)', '(hidden)'));
   expect(await viewer.locator('body').innerHTML()).not.toContain('acme');
-  for (const [n, p] of [editor, viewer].entries()) { await p.setViewportSize({ width: 1280, height: 1400 }); await p.screenshot({ path: `/tmp/views-${n}.png` }); } // SHOT
   await kubectl('delete', 'taskqueue/tenants');
 });
 

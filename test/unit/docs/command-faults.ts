@@ -5,7 +5,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { parseCommand } from '../../../cli/command.ts';
 import { inCommanderSpelling } from '../../../cli/kubectl/cluster-options.ts';
 import { programOf } from '../../../cli/kubectl/program.ts';
-import type { Subcommand } from '../../../cli/kubectl/subcommands.ts';
+import type { Subcommand } from '../../../cli/kubectl/subcommand.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { readRequest } from '../../../tools/deploy/request.ts';
 import { requestOf } from '../../../tools/test-run/request.mjs';

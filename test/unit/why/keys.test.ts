@@ -24,8 +24,18 @@ const waits = (startable: number, spec: object = mutex) =>
 describe('the cause in a queue', () => {
   test.each([
     ['all keys are full, and so is the pool', waits(0), full, 'KeyLimit'],
-    ['a rate holds all, and the pool has no pod', waits(0, { perKey: { key: 'task', rateLimit: '1/h' } }), asleep, 'KeyLimit'],
-    ['a rate lets a few begin, beside free slots', waits(2, { perKey: { key: 'task', rateLimit: '10/m' } }), roomy, 'KeyLimit'],
+    [
+      'a rate holds all, and the pool has no pod',
+      waits(0, { perKey: { key: 'task', rateLimit: '1/h' } }),
+      asleep,
+      'KeyLimit',
+    ],
+    [
+      'a rate lets a few begin, beside free slots',
+      waits(2, { perKey: { key: 'task', rateLimit: '10/m' } }),
+      roomy,
+      'KeyLimit',
+    ],
     ['all wait for quiet', waits(0, { unique: [{ task: 'index', debounce: '5s' }] }), asleep, 'EqualCall'],
     ['keys would let some begin', waits(20), full, 'PoolTooSmall'],
     ['keys would let some begin, and no pod is there', waits(20), asleep, 'PodsStarting'],
@@ -71,9 +81,21 @@ describe('beside a pool that is too small, a parked task', () => {
   const around = { queues: [waits(20)], pools: [full] };
 
   test.each<[Partial<ParkedFacts>, string, string]>([
-    [ofMutex, 'KeyLimit', 'its key, behind 1,200 of key "acme": perKey.maxInFlight lets 1 run at once, and workers have 1'],
-    [{ reason: 'RateLimit', ahead: 0, soonestMs: 4_200 }, 'KeyLimit', 'its key, as the next of key "acme": perKey.rateLimit lets 10/m begin, this one in about 5s at the soonest'],
-    [{ reason: 'Debounce', key: '', soonestMs: 3_000 }, 'EqualCall', 'its debounce, which ends in about 3s at the soonest'],
+    [
+      ofMutex,
+      'KeyLimit',
+      'its key, behind 1,200 of key "acme": perKey.maxInFlight lets 1 run at once, and workers have 1',
+    ],
+    [
+      { reason: 'RateLimit', ahead: 0, soonestMs: 4_200 },
+      'KeyLimit',
+      'its key, as the next of key "acme": perKey.rateLimit lets 10/m begin, this one in about 5s at the soonest',
+    ],
+    [
+      { reason: 'Debounce', key: '', soonestMs: 3_000 },
+      'EqualCall',
+      'its debounce, which ends in about 3s at the soonest',
+    ],
     [{ reason: 'EqualTask', survivor: 'y' }, 'EqualCall', 'the end of the equal task y, with key "acme"'],
     [{ reason: 'Merged', key: '', survivor: 'y' }, 'EqualCall', 'the outcome of task y, into which it is merged'],
   ])('with %o blames no pod', (facts, cause, words) => {
@@ -88,7 +110,7 @@ describe('beside a pool that is too small, a parked task', () => {
   });
 
   test('that is a step blames no pod either', async () => {
-    const steps = [{ path: 'spec', task: 'index', state: 'Queued' as const, queue: 'gpu', taskId: 'x' }];
+    const steps = [{ id: 0, path: 'spec', task: 'index', state: 'Queued' as const, queue: 'gpu', taskId: 'x' }];
     const run = workflow('Running', '', { state: 'Running', steps });
     const found: Record<string, object> = {
       ...{ nightly: run, taskqueues: listOf(around.queues), workerpools: listOf(around.pools) },
@@ -134,7 +156,11 @@ describe('the busiest keys', () => {
   });
 
   test.each([
-    ['a path at which no task has a key', backlogOf([count('', 9)]), 'no task in TaskQueue gpu has a key at kwargs.tenant'],
+    [
+      'a path at which no task has a key',
+      backlogOf([count('', 9)]),
+      'no task in TaskQueue gpu has a key at kwargs.tenant',
+    ],
     ['unreadable tasks', backlogOf([count('?', 9)]), 'cannot read the key of 9 of its tasks'],
     ['the bound on RabbitMQ', { ...backlogOf([]), beyondMaxParked: 7 }, 'is reached, so 7 tasks wait in RabbitMQ'],
   ])('show %s', (_, backlog, words) => {

@@ -1,0 +1,78 @@
+import { installedIn, output } from '../shared-flags.ts';
+import type { Subcommand } from '../subcommand.ts';
+
+/** The commands about queues, pools and the installation. */
+export const fleetCommands: readonly Subcommand[] = [
+  {
+    usage: 'queues [names...]',
+    summary: 'show how much waits in each queue, for how long, and why',
+    options: [output],
+    names: 'queue',
+    load: async () => (await import('./queues.ts')).showQueues,
+  },
+  {
+    usage: 'keys [queues...]',
+    summary: 'show the busiest keys of queues with perKey, and how many calls unique has merged',
+    options: [output],
+    names: 'queue',
+    load: async () => (await import('./keys.ts')).showKeys,
+  },
+  {
+    usage: 'pools [names...]',
+    summary: 'show the pods of each pool, how busy they are, and which pool is too small',
+    options: [output],
+    names: 'pool',
+    load: async () => (await import('./pools.ts')).showPools,
+  },
+  {
+    usage: 'beat [pools...]',
+    summary: 'show the entries of celery beat: last run, next run, and what was missed',
+    options: [output],
+    names: 'pool',
+    load: async () => (await import('./beat.ts')).showBeat,
+  },
+  {
+    usage: 'dead [action] [names...]',
+    summary: 'failed and unreadable messages that are kept: dead list [queues], dead send [names], dead drop [names]',
+    options: [
+      ['--queue <name>', 'only those of this queue'],
+      ['--task <name>', 'only those of this task'],
+      ['--task-id <id>', 'only those with this task id'],
+      ['--reason <word>', 'only those with this reason, such as Failed or Poison'],
+      ['--all', 'send or drop all of the namespace'],
+      output,
+    ],
+    load: async () => (await import('./dead-letters.ts')).handleDead,
+  },
+  {
+    usage: 'unschedule [queues...]',
+    summary:
+      'before Arpeggio is removed: return scheduled and parked messages to their queues, and remove perKey and unique; default: all queues',
+    options: [],
+    names: 'queue',
+    load: async () => (await import('./unschedule.ts')).unschedule,
+  },
+  {
+    usage: 'top',
+    summary: 'the busiest pools, the fullest queues and the runs under way, on one screen',
+    options: [],
+    load: async () => (await import('./top.ts')).showTop,
+  },
+  {
+    usage: 'doctor',
+    summary:
+      'check the installation, your rights, and the queues, pools, schedules, templates and waiting runs of the namespace',
+    options: [installedIn, output],
+    load: async () => (await import('../doctor/doctor.ts')).examine,
+  },
+  {
+    usage: 'dashboard',
+    summary: 'open the dashboard in a browser, signed in with your token',
+    options: [
+      ['--serviceaccount <name>', 'sign in as this ServiceAccount of the namespace, for an hour'],
+      ['--print', 'print the address with the token and open no browser'],
+      installedIn,
+    ],
+    load: async () => (await import('../dashboard/open-dashboard.ts')).openDashboard,
+  },
+];
