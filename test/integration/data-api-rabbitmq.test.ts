@@ -86,6 +86,8 @@ test('with RabbitMQ, parked tasks are listed and dropped, and the bound is named
   await transport.purge('mail');
   const ids = await inShop('get', 'queuedtasks', '--warnings-as-errors', '-o', 'jsonpath={.items[*].taskId}');
   expect(ids).toBe('e g h i j k l m n');
+  await client.rpush(keys.unparked('mail'), amqpMessage('mail', 'o').text);
+  expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toMatch(/^10 10 ?$/);
   await inShop('delete', 'backlog', 'mail');
   expect(await inShop('get', 'backlog', 'mail', '-o', counts)).toMatch(/^0 0 ?$/);
 });

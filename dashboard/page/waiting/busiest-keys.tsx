@@ -17,7 +17,7 @@ export function BusiestKeys({ namespace, name, seen }: QueueRow) {
   });
   if (path === undefined) return null;
   return (
-    <section aria-label="Busiest keys">
+    <section className="keys" aria-label="Busiest keys">
       <h2>Busiest keys</h2>
       {problem === undefined ? null : <p className="faint">{problem.message}</p>}
       {value === undefined ? null : <Counts queue={seen} backlog={value} />}

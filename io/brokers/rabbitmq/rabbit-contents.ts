@@ -2,6 +2,7 @@ import type { Redis } from 'ioredis';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { OperatorBroker } from '../operator-broker.ts';
 import type { QueueContents } from '../queue-contents.ts';
+import { countMessages, dropMessages } from '../redis/queue-backlog.ts';
 import { deadLettersIn } from '../redis/redis-contents.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 
@@ -23,10 +24,13 @@ export function contentsOnRabbit(
 ): QueueContents {
   const keys = new BrokerKeys(prefix);
   const { waiting: returned, parked } = books.contentsOf(queue);
+  const unparked = [keys.unparked(queue)];
+  // In the order in which messages return to RabbitMQ, so that none is missed.
+  const countInRedis = async (): Promise<number> => (await returned.count()) + (await countMessages(client, unparked));
   return {
     waiting: {
       count: async () => {
-        const [inRedis, inRabbit] = await Promise.all([returned.count(), transport.waiting([queue])]);
+        const [inRedis, inRabbit] = await Promise.all([countInRedis(), transport.waiting([queue])]);
         return inRedis + (inRabbit.get(queue) ?? 0);
       },
       countScheduled: () => returned.countScheduled(),
@@ -35,13 +39,14 @@ export function contentsOnRabbit(
       purge: async () => {
         await transport.purge(queue);
         await returned.purge();
+        await dropMessages(client, unparked);
       },
     },
     parked: {
       keys: () => parked.keys(),
       // What is in the lists of Redis is on its way into the lines, or back to RabbitMQ.
       count: async () => {
-        const [count, inRedis] = [await parked.count(), await returned.count()];
+        const [count, inRedis] = [await parked.count(), await countInRedis()];
         if (count === undefined && inRedis === 0) return undefined;
         return { merged: 0, isFull: false, ...count, parked: inRedis };
       },
