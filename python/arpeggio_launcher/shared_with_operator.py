@@ -1,5 +1,784 @@
 """Made by npm run generate from scripts/generated/launcher-values.ts; do not edit."""
 
+_OPEN_LINES_LUA = r"""
+local function ring(bell)
+  redis.call('LPUSH', bell, '1')
+  redis.call('LTRIM', bell, 0, 64 - 1)
+end
+local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 end
+local function openLines(prefix, queue, rule, time)
+  local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
+  local texts, order = base .. 'texts', base .. 'order'
+  local nowUs = time[1] * 1000000 + time[2]
+  local now = math.floor(nowUs / 1000)
+  local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
+  local function digits(number) return format('%d', number) end
+  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  local lines = {base = base, isPaused = paused == '1'}
+  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
+  local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
+  for at, name in ipairs(fields) do
+    stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
+    state[name] = stored[at]
+  end
+  local function readField(name)
+    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
+    fields[#fields + 1], stored[#stored + 1] = name, state[name]
+    return state[name]
+  end
+  local function nextNumber()
+    state.number = state.number + 1
+    return state.number
+  end
+  local function entryOf(mark)
+    local entry = call('HGET', texts, mark)
+    if not entry then return end
+    local at = string.find(entry, '\n', 1, true)
+    local head = cjson.decode(string.sub(entry, 1, at - 1))
+    return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
+  end
+  local function keep(entry, id)
+    local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
+    entry.mark = id
+    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. '\n' .. digits(nextNumber()) end
+    call('ZADD', order, digits(entry.score), entry.mark)
+    state.bytes = state.bytes + #entry.text
+  end
+  local function forget(entry)
+    call('HDEL', texts, entry.mark)
+    call('ZREM', order, entry.mark)
+    state.bytes = state.bytes - #entry.text
+  end
+local MOST_BODY_BYTES = 1024 * 1024
+local MOST_KEY_BYTES = 200
+local LONG_NUMBER = string.rep('%d', 16)
+local sixBits
+local threeBytes = setmetatable({}, {__index = function(known, four)
+  local a, b, c, d = string.byte(four, 1, 4)
+  local bits = sixBits[a] * 262144 + sixBits[b] * 4096 + sixBits[c] * 64 + sixBits[d]
+  local bytes = string.char(math.floor(bits / 65536), math.floor(bits / 256) % 256, bits % 256)
+  known[four] = d == 61 and string.sub(bytes, 1, c == 61 and 1 or 2) or bytes
+  return known[four]
+end})
+local function fromBase64(text)
+  if not sixBits then
+    sixBits = {[43] = 62, [47] = 63, [61] = 0}
+    for at = 0, 25 do sixBits[65 + at], sixBits[97 + at] = at, 26 + at end
+    for at = 0, 9 do sixBits[48 + at] = 52 + at end
+  end
+  return (string.gsub(text, '....', threeBytes))
+end
+local function decodeExactly(text)
+  if not (string.find(text, LONG_NUMBER) or string.find(text, '[]', 3, true)) then return cjson.decode(text) end
+  local function long(number) return #number > 15 and string.find(number, '^%-?%d+$') and '"\\u0001' .. number .. '"' end
+  local unquoted = string.gsub(text, '\\[\\"]', {['\\\\'] = '\\u005c', ['\\"'] = '\\u0022'})
+  return cjson.decode((string.gsub(unquoted, '([^"]*)("?[^"]*"?)', function(between, quoted)
+    return string.gsub(string.gsub(between, '[-+.%deE]+', long), '%[%]', '"\\u0001[]"') .. quoted
+  end)))
+end
+local function canonical(value)
+  local kind = type(value)
+  if kind == 'number' then return format(value % 1 == 0 and math.abs(value) < 1e17 and '%.0f' or '%.17g', value) end
+  if kind == 'string' and string.byte(value) == 1 then return string.sub(value, 2) end
+  if kind ~= 'table' then return cjson.encode(value) end
+  local parts = {}
+  for name, each in pairs(value) do
+    if type(name) == 'number' then parts[name] = canonical(each) else parts[#parts + 1] = cjson.encode(name) .. ':' .. canonical(each) end
+  end
+  if value[1] ~= nil then return '[' .. table.concat(parts, ',') .. ']' end
+  table.sort(parts)
+  return '{' .. table.concat(parts, ',') .. '}'
+end
+local function tableIn(value) return type(value) == 'table' and value or {} end
+local function isDoubtful(value)
+  if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
+  for _, each in pairs(value) do
+    if isDoubtful(each) then return true end
+  end
+  return next(value) == nil
+end
+local function argumentsOf(message, decode)
+  if message[decode] then return message[decode] end
+  local envelope = message.envelope
+  assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
+  assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
+  message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
+  local body = decode(message.body)
+  message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
+  return message[decode]
+end
+local function allArgumentsOf(message)
+  local all = argumentsOf(message, cjson.decode)
+  local isExact = not (next(all.args) and isDoubtful(all.args) or next(all.kwargs) and isDoubtful(all.kwargs))
+  return isExact and all or argumentsOf(message, decodeExactly)
+end
+local function valueAt(message, path, isExact)
+  local value = message.task
+  if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
+  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message, isExact and decodeExactly or cjson.decode)[path[1]] end
+  for at = 2, #path do
+    local step, within = path[at], tableIn(value)
+    value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
+    assert(type(value) ~= 'table' or not value['arpeggio.dev/mark'])
+  end
+  if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
+  if value ~= cjson.null then return value end
+end
+local function keyOf(message, path)
+  if not path then return NO_KEY end
+  local isRead, value = pcall(valueAt, message, path)
+  if not isRead or not message.envelope.body then return UNREADABLE end
+  if value == nil then return NO_KEY end
+  local text = type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value)
+  if #text <= MOST_KEY_BYTES then return '=' .. text end
+  return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
+end
+local function callOf(message, key, path)
+  if key == UNREADABLE then return end
+  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
+  if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
+end
+local function etaOf(headers)
+  if type(headers.eta) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
+  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
+  if not sign or tonumber(second) > 61 then return end
+  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
+  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
+  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
+  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
+end
+local function isLaterAttempt(headers)
+  local id = headers['arpeggio_key'] and (tableIn(headers['arpeggio_step_id'])[1] or headers.id)
+  return type(id) == 'string' and (tonumber(string.sub(id, -5), 16) or 0) % 262144 >= 4
+end
+local function readMessage(text)
+  local isJson, envelope = pcall(cjson.decode, text)
+  envelope = tableIn(isJson and envelope)
+  local headers = tableIn(envelope.headers)
+  local task = tableIn(headers['arpeggio_given_values'])[2] or headers.task
+  local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
+  if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
+  return {
+    text = text, envelope = envelope, headers = headers, id = id, retries = retries,
+    task = type(task) == 'string' and task or nil,
+    attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
+    isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
+  }
+end
+local function isSentBack(headers, tag)
+  local isYielded = headers['arpeggio_yielded'] == tag
+  local isRequeued = headers.redelivered == true and (isYielded or not headers['arpeggio_deaths'])
+  return isYielded or isRequeued, isRequeued
+end
+local function findField(text, name, pattern)
+  local at = 0
+  while true do
+    at = select(2, string.find(text, name .. '"', at + 1, true))
+    if not at then return end
+    local from, to = string.match(text, '^%s*:%s*()' .. pattern .. '()', at + 1)
+    if from and string.byte(text, at - #name - 1) == 34 then return from, to end
+  end
+end
+local function withField(text, name, json)
+  local from, to = findField(text, name, '"[^"]*"')
+  return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+end
+local function withHeader(text, name, value)
+  local json = cjson.encode(value)
+  local replaced = withField(text, name, json)
+  local at = not replaced and findField(text, 'headers', '{')
+  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
+end
+local CHECK_MS, CHECKED_WORKERS = 200, 20
+local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
+local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
+local function lineOf(key) return base .. 'line$' .. key end
+local function rankOf(score) return math.floor(score / RANK) end
+local function firstIn(set)
+  local first = call('ZRANGE', set, '0', '0', 'WITHSCORES')
+  return first[1], tonumber(first[2])
+end
+local function freePlacesOf(key)
+  if most == 0 or key == NO_KEY then return math.huge end
+  return most - tonumber(call('HGET', running, key) or 0)
+end
+local burstUs = every > 0 and (math.max(1, math.floor(100 * 1000 / every)) - 1) * every or 0
+local function nextStartOf(key)
+  if every == 0 or key == NO_KEY then return 0 end
+  return math.max((tonumber(call('ZSCORE', started, key)) or 0) + every, nowUs - burstUs)
+end
+local function isHeldBack(key)
+  if freePlacesOf(key) <= 0 then return call('ZADD', full, '0', key) end
+  local startUs = nextStartOf(key)
+  return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
+end
+local function seat(set, key, score)
+  if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
+end
+local function seatAgain(key)
+  local _, score = firstIn(lineOf(key))
+  if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
+end
+local function lineUp(key, mark, score, isBack)
+  local _, firstScore = firstIn(lineOf(key))
+  state.lined = state.lined + call('ZADD', lineOf(key), digits(score), mark)
+  if isBack then
+    call('ZREM', turns, key)
+    call('ZADD', newcomers, 'LT', digits(rankOf(math.min(score, firstScore or score)) * RANK), key)
+  elseif not firstScore or rankOf(score) < rankOf(firstScore) then
+    seat(call('ZSCORE', turns, key) and turns or newcomers, key, score)
+  end
+end
+local function leaveLine(key, mark) state.lined = state.lined - call('ZREM', lineOf(key), mark) end
+local function unseatIfEmpty(key)
+  if call('EXISTS', lineOf(key)) == 1 then return end
+  for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
+end
+local function isInRound(score)
+  local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
+  return score % RANK <= (state[name] or readField(name)), name
+end
+local function nextSeat()
+  local newKey, newScore = firstIn(newcomers)
+  local oldKey, oldScore = firstIn(turns)
+  if not newKey then return oldKey and turns, oldKey, oldScore end
+  if oldKey then
+    local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
+    local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
+    if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
+  end
+  return newcomers, newKey, newScore
+end
+local function noteStart(entry, worker, tag)
+  local key = entry.key
+  call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
+  call('HINCRBY', running, key, '1')
+  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, digits(entry.score) .. '\n' .. worker .. '\n' .. tag) end
+  if every > 0 and key ~= NO_KEY then call('ZADD', started, digits(nextStartOf(key)), key) end
+  if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
+  lines.notedWorker = worker
+end
+local function isHeld(book, tag)
+  return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
+end
+local returners = {}
+local function checkSoon(worker)
+  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
+end
+local function scoreIfBack(attempt)
+  local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
+  if not score or isHeld(book, tag) then return end
+  checkSoon(worker)
+  return tonumber(score), tag
+end
+local function checkPlaces(worker, left)
+  local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
+  local all, count = call('HGETALL', places), 0
+  for at = 1, #all, 2 do
+    local tag = all[at]
+    if isHeld(book, tag) then
+      count = count + 1
+    else
+      local key, attempt, name = unpack(cjson.decode(all[at + 1]))
+      call('HDEL', places, tag)
+      call('HDEL', taken, attempt)
+      if call('HINCRBY', running, key, '-1') <= 0 then call('HDEL', running, key) end
+      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
+      if name then left(name, book, tag) end
+    end
+  end
+  if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
+end
+local function freePlaces(left)
+  if lines.worker then checkSoon(lines.worker) end
+  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
+  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
+    checkPlaces(worker, left)
+  end
+end
+local function seatDue(mostKeys)
+  local limits = most .. ' ' .. digits(every)
+  if state.limits ~= limits then
+    call('HDEL', texts, '')
+    call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
+    call('DEL', full)
+    if every == 0 then call('DEL', started) end
+    state.limits = limits
+  end
+  for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
+    call('ZREM', later, key)
+    seatAgain(key)
+  end
+  if every > 0 then call('ZREMRANGEBYSCORE', started, '-inf', digits(nowUs - every - burstUs)) end
+end
+local AWAY_MS = 5000
+local SCHEDULED_MS = 15000
+local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
+local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
+local function groupOf(name)
+  local text = name and call('HGET', calls, name)
+  return text and cjson.decode(text) or nil
+end
+local function settleGroup(name, group)
+  local waiting, at = group.waiting, group.running and group.running.awayUntil
+  if waiting and not waiting.isLined and not group.running then
+    if waiting.dueAt > now then
+      at = waiting.dueAt
+    else
+      lineUp(group.key, waiting.mark, tonumber(waiting.score))
+      waiting.isLined = true
+    end
+  end
+  if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
+  if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
+end
+local function replaceSurvivor(group, gone)
+  if group.waiting then
+    local set = setOf(group.waiting)
+    if call('EXISTS', setOf(gone)) == 1 then call('ZUNIONSTORE', set, 2, set, setOf(gone)) end
+    return call('DEL', setOf(gone))
+  end
+  local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
+  if not heir[1] then return end
+  state.merged = state.merged - 1
+  local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
+  group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
+end
+local function loseRunning(group)
+  local gone = group.running
+  group.running = nil
+  replaceSurvivor(group, gone)
+end
+local function merge(survivor, mark)
+  call('ZADD', setOf(survivor), digits(tonumber(call('ZSCORE', order, mark)) % RANK), mark)
+  state.merged = state.merged + 1
+end
+local function isSurvivorBack(group, message)
+  local survivor = group and group.running
+  if not survivor or survivor.id ~= message.id or survivor.mark then return false end
+  return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
+end
+local function noteWhere(name, group, where)
+  local survivor = group.running
+  survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
+  settleGroup(name, group)
+end
+local function admitCall(group, entry, unique, isRetry)
+  if group and isRetry then return merge(group.waiting or group.running, entry.mark) end
+  group = group or {key = entry.key}
+  group.keepsLast = unique.keepsLast
+  local waiting = group.waiting
+  if not waiting and group.running and not group.keepsLast then return merge(group.running, entry.mark) end
+  if not waiting then
+    waiting = {mark = entry.mark, score = digits(entry.score), since = now, merged = digits(nextNumber())}
+    group.waiting = waiting
+  else
+    if waiting.isLined then leaveLine(group.key, waiting.mark) end
+    merge(waiting, group.keepsLast and waiting.mark or entry.mark)
+    waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
+    waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
+  end
+  waiting.dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
+  settleGroup(entry.call, group)
+end
+local function noteTaken(entry, book, tag)
+  local group = groupOf(entry.call)
+  if not group then return false end
+  local id, retries = string.match(entry.attempt, '^(.*)%.([^.]*)$')
+  if group.waiting and group.waiting.mark == entry.mark then
+    group.running, group.waiting = {id = id, merged = group.waiting.merged}, nil
+  elseif not (group.running and group.running.mark == entry.mark) then
+    return false
+  end
+  group.running.retries = tonumber(retries) or 0
+  noteWhere(entry.call, group, {book = book, tag = tag})
+  return true
+end
+local function noteLeftWorker(name, book, tag)
+  local group = groupOf(name)
+  local survivor = group and group.running
+  if survivor and survivor.book == book and survivor.tag == tag then noteWhere(name, group, {awayUntil = now + AWAY_MS}) end
+end
+local function leaveGroup(entry)
+  local group = groupOf(entry.call)
+  if not group then return end
+  local waiting, survivor = group.waiting, group.running
+  if waiting and waiting.mark == entry.mark then
+    group.waiting = nil
+    replaceSurvivor(group, waiting)
+  elseif survivor and survivor.mark == entry.mark then
+    loseRunning(group)
+  else
+    if waiting then call('ZREM', setOf(waiting), entry.mark) end
+    if survivor then call('ZREM', setOf(survivor), entry.mark) end
+  end
+  settleGroup(entry.call, group)
+end
+local function endTimers(mostTimers, whereabouts)
+  for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
+    local group = groupOf(name) or {}
+    if group.running and group.running.awayUntil then
+      local forMs = whereabouts(group.running.id)
+      if forMs then group.running.awayUntil = now + forMs else loseRunning(group) end
+    end
+    settleGroup(name, group)
+  end
+end
+local function addEnded(set, outcome)
+  call('HSET', outcomes, set.merged, outcome)
+  call('RPUSH', ended, set.merged)
+end
+local function withoutExpiry(text)
+  local changed = withField(text, 'expires', 'null')
+  return changed and withoutExpiry(changed) or text
+end
+local function nextMerged()
+  while true do
+    local number = call('LINDEX', ended, '0')
+    if not number then return end
+    local set = setOf({merged = number})
+    local mark, arrival = firstIn(set)
+    local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
+    if entry then
+      local outcome, text = call('HGET', outcomes, number) or '', entry.text
+      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'arpeggio_merged', outcome) end
+      return entry, text, function()
+        call('ZREM', set, mark)
+        forget(entry)
+      end
+    elseif mark then
+      call('ZREM', set, mark)
+    else
+      call('LPOP', ended)
+      call('HDEL', outcomes, number)
+    end
+  end
+end
+function lines.endSurvivor(name, id, outcome)
+  local group = groupOf(name)
+  if not (group and group.running and group.running.id == id) then return false end
+  local isAwaited = call('EXISTS', setOf(group.running)) == 1
+  if isAwaited and outcome == nil then return true end
+  call('HDEL', texts, '')
+  if isAwaited and outcome then
+    addEnded(group.running, outcome)
+    group.running = nil
+  else
+    loseRunning(group)
+  end
+  settleGroup(name, group)
+  return false
+end
+local PORTION, PORTION_BYTES = 200, 256 * 1024
+local sorting, schedule
+local function openSchedule()
+local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
+local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
+local time = redis.call('TIME')
+local now = time[1] * 1000 + time[2] / 1000
+local function whole(number) return string.format('%.0f', math.ceil(number)) end
+local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
+local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
+local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
+local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
+local function noteFirst(queue)
+  local _, due, lent = keysOf(queue)
+  local first = firstOf(due)
+  if first < math.huge and isOff(queue) then first = 0 end
+  first = math.min(first, firstOf(lent))
+  if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
+end
+local function named(start)
+  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, 200)
+end
+local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
+local function read(queue, mark)
+  local entry = redis.call('HGET', (keysOf(queue)), mark)
+  if not entry then return end
+  local at = string.find(entry, '\n', 1, true)
+  local head = cjson.decode(string.sub(entry, 1, at - 1))
+  return string.sub(entry, at + 1), head[1], head[2]
+end
+local function remove(queue, mark, name)
+  local entries, due, lent = keysOf(queue)
+  if name then redis.call('ZREM', names, name) end
+  redis.call('HDEL', entries, mark)
+  return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
+end
+local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
+local function markFor(queue, start)
+  for _, name in ipairs(named(start)) do
+    local mark, home = placeIn(name)
+    if home == queue then return mark end
+  end
+  local mark = start
+  repeat mark = string.sub(redis.sha1hex(mark), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
+  return mark
+end
+local function put(queue, list, start, delayMs, text)
+  local entries, due, lent = keysOf(queue)
+  local mark = markFor(queue, start)
+  local name = start .. '\n' .. mark .. '\n' .. queue
+  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
+  redis.call('ZADD', names, 0, name)
+  redis.call('ZADD', due, whole(now + delayMs), mark)
+  redis.call('ZREM', lent, mark)
+  noteFirst(queue)
+end
+local function giveStartBack(queue)
+  local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
+  local key = rules .. ':next:' .. queue
+  if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
+end
+local function isRevoked(id)
+  return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
+end
+  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
+end
+local function isScheduled(message, list)
+  local eta = message.id and etaOf(message.headers)
+  if not eta or eta <= now then return false end
+  schedule = schedule or openSchedule()
+  if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
+  local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
+  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
+  return true
+end
+function lines.admit(text, from)
+  sorting = sorting or cjson.decode(sortingText)
+  local message = readMessage(text)
+  local key = keyOf(message, sorting.key)
+  local unique = message.id and sorting.unique[message.task or false]
+  local name = unique and callOf(message, key, unique.key) or nil
+  local group = groupOf(name)
+  local isSurvivor = isSurvivorBack(group, message)
+  if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
+    return false
+  end
+  local before, tag = scoreIfBack(message.attempt)
+  local hasYielded, isRequeued = false, false
+  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
+  local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
+  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
+  keep(entry, message.id or '?')
+  if type(message.headers['arpeggio_merged']) == 'string' then
+    local set = {merged = digits(nextNumber())}
+    call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
+    addEnded(set, '')
+  elseif name and not isSurvivor then
+    admitCall(group, entry, unique, message.isRetry)
+  else
+    lineUp(key, entry.mark, entry.score, before and not hasYielded)
+    if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
+  end
+  return before ~= nil
+end
+local function sortList(list, from, length)
+  local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
+  while left > 0 and bytes > 0 do
+    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
+    while count < #part and bytes > 0 do
+      local text = part[#part - count]
+      isBack = lines.admit(text, from)
+      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
+    end
+    call('LTRIM', list, 0, -count - 1)
+    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
+  end
+  return length, length > 0 and isBack
+end
+local function remove(entry)
+  leaveLine(entry.key, entry.mark)
+  leaveGroup(entry)
+  forget(entry)
+  unseatIfEmpty(entry.key)
+end
+function lines.remove(mark)
+  local entry = entryOf(mark)
+  if entry then remove(entry) end
+  return entry and entry.text
+end
+local function returnSome()
+  local bytes = PORTION_BYTES
+  for _ = 1, PORTION do
+    local entry, text, removeMerged = nextMerged()
+    local mark = not entry and call('ZRANGE', order, '-1', '-1')[1]
+    entry = entry or mark and entryOf(mark)
+    if not entry or bytes <= 0 then break end
+    call('RPUSH', prefix .. queue .. entry.ending, text or entry.text)
+    if removeMerged then removeMerged() else remove(entry) end
+    bytes = bytes - #entry.text
+  end
+  ring(prefix .. 'arp:bell:' .. queue)
+end
+local function removeAll()
+  nextMerged()
+  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
+  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
+  call('SREM', prefix .. 'arp:lined', queue)
+  lines.isRemoved = true
+end
+function lines.follow()
+  local wanted = sortingText and redis.sha1hex(sortingText)
+  if state.sorting ~= wanted then
+    call('HDEL', texts, '')
+    state.sorting = ''
+    if call('EXISTS', texts) == 1 then returnSome() end
+    if call('EXISTS', texts) == 1 then return false end
+    if not wanted then return removeAll() end
+    call('SADD', prefix .. 'arp:lined', queue)
+    state.sorting = wanted
+  end
+  return true
+end
+function lines.tend(endings, worker)
+  lines.worker, lines.unsorted, lines.isOpen = worker, 0, lines.follow()
+  local keys = {}
+  for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
+  local unseen = call('EXISTS', unpack(keys))
+  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
+  local isSorting = lines.isOpen
+  for at, ending in ipairs(endings) do
+    local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
+    if length ~= 0 then unseen = unseen - 1 end
+    if type(length) == 'number' and length > 0 then
+      local mayBeBack = false
+      if isSorting then length, mayBeBack = sortList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
+      if mayBeBack then lines.isOpen = false end
+      lines.unsorted = lines.unsorted + length
+    end
+  end
+  lines.hasWorkLeft = not lines.isRemoved and (lines.unsorted > 0 or not lines.isOpen)
+  if not lines.isOpen then return end
+  freePlaces(noteLeftWorker)
+  seatDue(PORTION)
+  endTimers(PORTION, function(id)
+    schedule = schedule or openSchedule()
+    return schedule.named(cjson.encode(id))[1] and SCHEDULED_MS or lines.unsorted > 0 and AWAY_MS
+  end)
+end
+local MERGED_FIRST_MS = 1000
+local WAITING_MS, EMPTY_MS = 250, 1000
+local MOST_PASSED = 100
+local COUNTED_KEYS = 100
+local passed, passedCount, refusesMerged = {}, 0, false
+local passedWithoutKey = 0
+local function takeMerged(mayRun)
+  local entry, text, removeMerged
+  if not refusesMerged then entry, text, removeMerged = nextMerged() end
+  refusesMerged = not (entry and mayRun(text))
+  if refusesMerged then
+    state.mergedSince = 0
+    return
+  end
+  if now - state.mergedSince > 2 * MERGED_FIRST_MS then state.mergedSince = now end
+  removeMerged()
+  return text
+end
+local function takeTurn(book, tag, mayRun)
+  while passedCount < MOST_PASSED do
+    local set, key, seatScore = nextSeat()
+    if not set then return end
+    call('ZREM', set, key)
+    local at = key == NO_KEY and passedWithoutKey or 0
+    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
+    local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
+    if entry and mayRun(entry.text) then
+      local isDue, roundEnd = isInRound(seatScore)
+      if not isDue then state[roundEnd] = state.number end
+      entry.score = tonumber(firstTwo[2])
+      leaveLine(key, entry.mark)
+      forget(entry)
+      noteStart(entry, lines.worker, tag)
+      if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
+      local isSurvivor = entry.call and noteTaken(entry, book, tag)
+      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
+    end
+    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and key == NO_KEY and firstTwo[3] then
+      passedWithoutKey = at + 1
+      seat(turns, key, tonumber(firstTwo[4]))
+    end
+    passedCount = passedCount + 1
+  end
+end
+function lines.take(book, tag, mayStart, mayRun)
+  if not lines.isOpen or lines.isPaused then return end
+  local mergedMs = now - state.mergedSince
+  local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
+  local text, key
+  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
+  text = text or takeMerged(mayRun)
+  if text or not mayStart then return text, key end
+  return takeTurn(book, tag, mayRun)
+end
+function lines.finish()
+  for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
+  passed = {}
+end
+function lines.nextRank()
+  if not lines.isOpen then return end
+  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
+  local _, _, score = nextSeat()
+  return score and rankOf(score)
+end
+function lines.nextText()
+  local _, key = nextSeat()
+  local mark = key and firstIn(lineOf(key))
+  local entry = mark and entryOf(mark)
+  return entry and entry.text
+end
+function lines.hasMerged() return lines.isOpen and not lines.isPaused and nextMerged() ~= nil end
+function lines.hasTurns() return lines.isOpen and call('EXISTS', newcomers, turns) > 0 end
+function lines.nextInMs()
+  local _, rateAt = firstIn(later)
+  local _, timerAt = firstIn(timers)
+  return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
+end
+function lines.againMs()
+  if lines.hasWorkLeft then return 0 end
+  return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, lines.nextInMs()))
+end
+local function startsOfKey(key, withinMs)
+  local byRate = every > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / every) + 1 or math.huge
+  return math.max(0, math.min(call('ZCARD', lineOf(key)), freePlacesOf(key), byRate))
+end
+function lines.startsWithin(withinMs)
+  local starts = nextMerged() and 1 or 0
+  if most == 0 and every == 0 then return starts + state.lined end
+  local ofKeys = startsOfKey(NO_KEY, withinMs)
+  for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
+    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, COUNTED_KEYS), 0
+    for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
+    if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
+  end
+  return starts + math.min(ofKeys, state.lined)
+end
+  function lines.count() return call('HLEN', texts) end
+  function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
+  function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
+  lines.parkerKey = base .. 'parker'
+  function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
+  lines.state, lines.entryOf = state, entryOf
+  function lines.close()
+    local changes = {}
+    for at, name in ipairs(fields) do
+      if state[name] ~= stored[at] then
+        changes[#changes + 1] = name
+        changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
+        stored[at] = state[name]
+      end
+    end
+    if #changes > 0 and not lines.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
+  end
+  return lines
+end
+"""
+
 # The launcher and its pod
 OLDEST_CELERY = "5.2"
 NEWEST_CELERY = "5.7"
@@ -871,784 +1650,7 @@ local answers = {}
 for at, message in ipairs(request.messages) do answers[at] = keep(message, ARGV[at + 2]) end
 return cjson.encode(answers)
 """
-PARK_FROM_RABBIT_LUA = r"""
-local function ring(bell)
-  redis.call('LPUSH', bell, '1')
-  redis.call('LTRIM', bell, 0, 64 - 1)
-end
-local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 end
-local function openLines(prefix, queue, rule, time)
-  local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
-  local texts, order = base .. 'texts', base .. 'order'
-  local nowUs = time[1] * 1000000 + time[2]
-  local now = math.floor(nowUs / 1000)
-  local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
-  local function digits(number) return format('%d', number) end
-  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*)')
-  most, every = tonumber(most or 0), tonumber(every or 0)
-  local lines = {base = base, isPaused = paused == '1'}
-  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
-  local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
-  for at, name in ipairs(fields) do
-    stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
-    state[name] = stored[at]
-  end
-  local function readField(name)
-    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
-    fields[#fields + 1], stored[#stored + 1] = name, state[name]
-    return state[name]
-  end
-  local function nextNumber()
-    state.number = state.number + 1
-    return state.number
-  end
-  local function entryOf(mark)
-    local entry = call('HGET', texts, mark)
-    if not entry then return end
-    local at = string.find(entry, '\n', 1, true)
-    local head = cjson.decode(string.sub(entry, 1, at - 1))
-    return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
-  end
-  local function keep(entry, id)
-    local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
-    entry.mark = id
-    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. '\n' .. digits(nextNumber()) end
-    call('ZADD', order, digits(entry.score), entry.mark)
-    state.bytes = state.bytes + #entry.text
-  end
-  local function forget(entry)
-    call('HDEL', texts, entry.mark)
-    call('ZREM', order, entry.mark)
-    state.bytes = state.bytes - #entry.text
-  end
-local MOST_BODY_BYTES = 1024 * 1024
-local MOST_KEY_BYTES = 200
-local LONG_NUMBER = string.rep('%d', 16)
-local sixBits
-local threeBytes = setmetatable({}, {__index = function(known, four)
-  local a, b, c, d = string.byte(four, 1, 4)
-  local bits = sixBits[a] * 262144 + sixBits[b] * 4096 + sixBits[c] * 64 + sixBits[d]
-  local bytes = string.char(math.floor(bits / 65536), math.floor(bits / 256) % 256, bits % 256)
-  known[four] = d == 61 and string.sub(bytes, 1, c == 61 and 1 or 2) or bytes
-  return known[four]
-end})
-local function fromBase64(text)
-  if not sixBits then
-    sixBits = {[43] = 62, [47] = 63, [61] = 0}
-    for at = 0, 25 do sixBits[65 + at], sixBits[97 + at] = at, 26 + at end
-    for at = 0, 9 do sixBits[48 + at] = 52 + at end
-  end
-  return (string.gsub(text, '....', threeBytes))
-end
-local function decodeExactly(text)
-  if not (string.find(text, LONG_NUMBER) or string.find(text, '[]', 3, true)) then return cjson.decode(text) end
-  local function long(number) return #number > 15 and string.find(number, '^%-?%d+$') and '"\\u0001' .. number .. '"' end
-  local unquoted = string.gsub(text, '\\[\\"]', {['\\\\'] = '\\u005c', ['\\"'] = '\\u0022'})
-  return cjson.decode((string.gsub(unquoted, '([^"]*)("?[^"]*"?)', function(between, quoted)
-    return string.gsub(string.gsub(between, '[-+.%deE]+', long), '%[%]', '"\\u0001[]"') .. quoted
-  end)))
-end
-local function canonical(value)
-  local kind = type(value)
-  if kind == 'number' then return format(value % 1 == 0 and math.abs(value) < 1e17 and '%.0f' or '%.17g', value) end
-  if kind == 'string' and string.byte(value) == 1 then return string.sub(value, 2) end
-  if kind ~= 'table' then return cjson.encode(value) end
-  local parts = {}
-  for name, each in pairs(value) do
-    if type(name) == 'number' then parts[name] = canonical(each) else parts[#parts + 1] = cjson.encode(name) .. ':' .. canonical(each) end
-  end
-  if value[1] ~= nil then return '[' .. table.concat(parts, ',') .. ']' end
-  table.sort(parts)
-  return '{' .. table.concat(parts, ',') .. '}'
-end
-local function tableIn(value) return type(value) == 'table' and value or {} end
-local function isDoubtful(value)
-  if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
-  for _, each in pairs(value) do
-    if isDoubtful(each) then return true end
-  end
-  return next(value) == nil
-end
-local function argumentsOf(message, decode)
-  if message[decode] then return message[decode] end
-  local envelope = message.envelope
-  assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
-  assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
-  message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
-  local body = decode(message.body)
-  message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
-  return message[decode]
-end
-local function allArgumentsOf(message)
-  local all = argumentsOf(message, cjson.decode)
-  local isExact = not (next(all.args) and isDoubtful(all.args) or next(all.kwargs) and isDoubtful(all.kwargs))
-  return isExact and all or argumentsOf(message, decodeExactly)
-end
-local function valueAt(message, path, isExact)
-  local value = message.task
-  if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
-  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message, isExact and decodeExactly or cjson.decode)[path[1]] end
-  for at = 2, #path do
-    local step, within = path[at], tableIn(value)
-    value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
-    assert(type(value) ~= 'table' or not value['arpeggio.dev/mark'])
-  end
-  if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
-  if value ~= cjson.null then return value end
-end
-local function keyOf(message, path)
-  if not path then return NO_KEY end
-  local isRead, value = pcall(valueAt, message, path)
-  if not isRead or not message.envelope.body then return UNREADABLE end
-  if value == nil then return NO_KEY end
-  local text = type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value)
-  if #text <= MOST_KEY_BYTES then return '=' .. text end
-  return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
-end
-local function callOf(message, key, path)
-  if key == UNREADABLE then return end
-  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
-  if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
-end
-local function etaOf(headers)
-  if type(headers.eta) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
-  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
-  if not sign or tonumber(second) > 61 then return end
-  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
-  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
-  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
-  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
-end
-local function isLaterAttempt(headers)
-  local id = headers['arpeggio_key'] and (tableIn(headers['arpeggio_step_id'])[1] or headers.id)
-  return type(id) == 'string' and (tonumber(string.sub(id, -5), 16) or 0) % 262144 >= 4
-end
-local function readMessage(text)
-  local isJson, envelope = pcall(cjson.decode, text)
-  envelope = tableIn(isJson and envelope)
-  local headers = tableIn(envelope.headers)
-  local task = tableIn(headers['arpeggio_given_values'])[2] or headers.task
-  local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
-  if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
-  return {
-    text = text, envelope = envelope, headers = headers, id = id, retries = retries,
-    task = type(task) == 'string' and task or nil,
-    attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
-    isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
-  }
-end
-local function isSentBack(headers, tag)
-  local isYielded = headers['arpeggio_yielded'] == tag
-  local isRequeued = headers.redelivered == true and (isYielded or not headers['arpeggio_deaths'])
-  return isYielded or isRequeued, isRequeued
-end
-local function findField(text, name, pattern)
-  local at = 0
-  while true do
-    at = select(2, string.find(text, name .. '"', at + 1, true))
-    if not at then return end
-    local from, to = string.match(text, '^%s*:%s*()' .. pattern .. '()', at + 1)
-    if from and string.byte(text, at - #name - 1) == 34 then return from, to end
-  end
-end
-local function withField(text, name, json)
-  local from, to = findField(text, name, '"[^"]*"')
-  return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
-end
-local function withHeader(text, name, value)
-  local json = cjson.encode(value)
-  local replaced = withField(text, name, json)
-  local at = not replaced and findField(text, 'headers', '{')
-  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
-end
-local CHECK_MS, CHECKED_WORKERS = 200, 20
-local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
-local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
-local function lineOf(key) return base .. 'line$' .. key end
-local function rankOf(score) return math.floor(score / RANK) end
-local function firstIn(set)
-  local first = call('ZRANGE', set, '0', '0', 'WITHSCORES')
-  return first[1], tonumber(first[2])
-end
-local function freePlacesOf(key)
-  if most == 0 or key == NO_KEY then return math.huge end
-  return most - tonumber(call('HGET', running, key) or 0)
-end
-local burstUs = every > 0 and (math.max(1, math.floor(100 * 1000 / every)) - 1) * every or 0
-local function nextStartOf(key)
-  if every == 0 or key == NO_KEY then return 0 end
-  return math.max((tonumber(call('ZSCORE', started, key)) or 0) + every, nowUs - burstUs)
-end
-local function isHeldBack(key)
-  if freePlacesOf(key) <= 0 then return call('ZADD', full, '0', key) end
-  local startUs = nextStartOf(key)
-  return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
-end
-local function seat(set, key, score)
-  if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
-end
-local function seatAgain(key)
-  local _, score = firstIn(lineOf(key))
-  if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
-end
-local function lineUp(key, mark, score, isBack)
-  local _, firstScore = firstIn(lineOf(key))
-  state.lined = state.lined + call('ZADD', lineOf(key), digits(score), mark)
-  if isBack then
-    call('ZREM', turns, key)
-    call('ZADD', newcomers, 'LT', digits(rankOf(math.min(score, firstScore or score)) * RANK), key)
-  elseif not firstScore or rankOf(score) < rankOf(firstScore) then
-    seat(call('ZSCORE', turns, key) and turns or newcomers, key, score)
-  end
-end
-local function leaveLine(key, mark) state.lined = state.lined - call('ZREM', lineOf(key), mark) end
-local function unseatIfEmpty(key)
-  if call('EXISTS', lineOf(key)) == 1 then return end
-  for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
-end
-local function isInRound(score)
-  local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
-  return score % RANK <= (state[name] or readField(name)), name
-end
-local function nextSeat()
-  local newKey, newScore = firstIn(newcomers)
-  local oldKey, oldScore = firstIn(turns)
-  if not newKey then return oldKey and turns, oldKey, oldScore end
-  if oldKey then
-    local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
-    local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
-    if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
-  end
-  return newcomers, newKey, newScore
-end
-local function noteStart(entry, worker, tag)
-  local key = entry.key
-  call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
-  call('HINCRBY', running, key, '1')
-  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, digits(entry.score) .. '\n' .. worker .. '\n' .. tag) end
-  if every > 0 and key ~= NO_KEY then call('ZADD', started, digits(nextStartOf(key)), key) end
-  if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
-  lines.notedWorker = worker
-end
-local function isHeld(book, tag)
-  return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
-end
-local returners = {}
-local function checkSoon(worker)
-  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
-end
-local function scoreIfBack(attempt)
-  local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
-  if not score or isHeld(book, tag) then return end
-  checkSoon(worker)
-  return tonumber(score), tag
-end
-local function checkPlaces(worker, left)
-  local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
-  local all, count = call('HGETALL', places), 0
-  for at = 1, #all, 2 do
-    local tag = all[at]
-    if isHeld(book, tag) then
-      count = count + 1
-    else
-      local key, attempt, name = unpack(cjson.decode(all[at + 1]))
-      call('HDEL', places, tag)
-      call('HDEL', taken, attempt)
-      if call('HINCRBY', running, key, '-1') <= 0 then call('HDEL', running, key) end
-      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
-      if name then left(name, book, tag) end
-    end
-  end
-  if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
-end
-local function freePlaces(left)
-  if lines.worker then checkSoon(lines.worker) end
-  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
-  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
-    checkPlaces(worker, left)
-  end
-end
-local function seatDue(mostKeys)
-  local limits = most .. ' ' .. digits(every)
-  if state.limits ~= limits then
-    call('HDEL', texts, '')
-    call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
-    call('DEL', full)
-    if every == 0 then call('DEL', started) end
-    state.limits = limits
-  end
-  for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
-    call('ZREM', later, key)
-    seatAgain(key)
-  end
-  if every > 0 then call('ZREMRANGEBYSCORE', started, '-inf', digits(nowUs - every - burstUs)) end
-end
-local AWAY_MS = 5000
-local SCHEDULED_MS = 15000
-local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
-local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
-local function groupOf(name)
-  local text = name and call('HGET', calls, name)
-  return text and cjson.decode(text) or nil
-end
-local function settleGroup(name, group)
-  local waiting, at = group.waiting, group.running and group.running.awayUntil
-  if waiting and not waiting.isLined and not group.running then
-    if waiting.dueAt > now then
-      at = waiting.dueAt
-    else
-      lineUp(group.key, waiting.mark, tonumber(waiting.score))
-      waiting.isLined = true
-    end
-  end
-  if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
-  if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
-end
-local function replaceSurvivor(group, gone)
-  if group.waiting then
-    local set = setOf(group.waiting)
-    if call('EXISTS', setOf(gone)) == 1 then call('ZUNIONSTORE', set, 2, set, setOf(gone)) end
-    return call('DEL', setOf(gone))
-  end
-  local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
-  if not heir[1] then return end
-  state.merged = state.merged - 1
-  local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
-  group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
-end
-local function loseRunning(group)
-  local gone = group.running
-  group.running = nil
-  replaceSurvivor(group, gone)
-end
-local function merge(survivor, mark)
-  call('ZADD', setOf(survivor), digits(tonumber(call('ZSCORE', order, mark)) % RANK), mark)
-  state.merged = state.merged + 1
-end
-local function isSurvivorBack(group, message)
-  local survivor = group and group.running
-  if not survivor or survivor.id ~= message.id or survivor.mark then return false end
-  return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
-end
-local function noteWhere(name, group, where)
-  local survivor = group.running
-  survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
-  settleGroup(name, group)
-end
-local function admitCall(group, entry, unique, isRetry)
-  if group and isRetry then return merge(group.waiting or group.running, entry.mark) end
-  group = group or {key = entry.key}
-  group.keepsLast = unique.keepsLast
-  local waiting = group.waiting
-  if not waiting and group.running and not group.keepsLast then return merge(group.running, entry.mark) end
-  if not waiting then
-    waiting = {mark = entry.mark, score = digits(entry.score), since = now, merged = digits(nextNumber())}
-    group.waiting = waiting
-  else
-    if waiting.isLined then leaveLine(group.key, waiting.mark) end
-    merge(waiting, group.keepsLast and waiting.mark or entry.mark)
-    waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
-    waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
-  end
-  waiting.dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
-  settleGroup(entry.call, group)
-end
-local function noteTaken(entry, book, tag)
-  local group = groupOf(entry.call)
-  if not group then return false end
-  local id, retries = string.match(entry.attempt, '^(.*)%.([^.]*)$')
-  if group.waiting and group.waiting.mark == entry.mark then
-    group.running, group.waiting = {id = id, merged = group.waiting.merged}, nil
-  elseif not (group.running and group.running.mark == entry.mark) then
-    return false
-  end
-  group.running.retries = tonumber(retries) or 0
-  noteWhere(entry.call, group, {book = book, tag = tag})
-  return true
-end
-local function noteLeftWorker(name, book, tag)
-  local group = groupOf(name)
-  local survivor = group and group.running
-  if survivor and survivor.book == book and survivor.tag == tag then noteWhere(name, group, {awayUntil = now + AWAY_MS}) end
-end
-local function leaveGroup(entry)
-  local group = groupOf(entry.call)
-  if not group then return end
-  local waiting, survivor = group.waiting, group.running
-  if waiting and waiting.mark == entry.mark then
-    group.waiting = nil
-    replaceSurvivor(group, waiting)
-  elseif survivor and survivor.mark == entry.mark then
-    loseRunning(group)
-  else
-    if waiting then call('ZREM', setOf(waiting), entry.mark) end
-    if survivor then call('ZREM', setOf(survivor), entry.mark) end
-  end
-  settleGroup(entry.call, group)
-end
-local function endTimers(mostTimers, whereabouts)
-  for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
-    local group = groupOf(name) or {}
-    if group.running and group.running.awayUntil then
-      local forMs = whereabouts(group.running.id)
-      if forMs then group.running.awayUntil = now + forMs else loseRunning(group) end
-    end
-    settleGroup(name, group)
-  end
-end
-local function addEnded(set, outcome)
-  call('HSET', outcomes, set.merged, outcome)
-  call('RPUSH', ended, set.merged)
-end
-local function withoutExpiry(text)
-  local changed = withField(text, 'expires', 'null')
-  return changed and withoutExpiry(changed) or text
-end
-local function nextMerged()
-  while true do
-    local number = call('LINDEX', ended, '0')
-    if not number then return end
-    local set = setOf({merged = number})
-    local mark, arrival = firstIn(set)
-    local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
-    if entry then
-      local outcome, text = call('HGET', outcomes, number) or '', entry.text
-      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'arpeggio_merged', outcome) end
-      return entry, text, function()
-        call('ZREM', set, mark)
-        forget(entry)
-      end
-    elseif mark then
-      call('ZREM', set, mark)
-    else
-      call('LPOP', ended)
-      call('HDEL', outcomes, number)
-    end
-  end
-end
-function lines.endSurvivor(name, id, outcome)
-  local group = groupOf(name)
-  if not (group and group.running and group.running.id == id) then return false end
-  local isAwaited = call('EXISTS', setOf(group.running)) == 1
-  if isAwaited and outcome == nil then return true end
-  call('HDEL', texts, '')
-  if isAwaited and outcome then
-    addEnded(group.running, outcome)
-    group.running = nil
-  else
-    loseRunning(group)
-  end
-  settleGroup(name, group)
-  return false
-end
-local PORTION, PORTION_BYTES = 200, 256 * 1024
-local sorting, schedule
-local function openSchedule()
-local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
-local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
-local time = redis.call('TIME')
-local now = time[1] * 1000 + time[2] / 1000
-local function whole(number) return string.format('%.0f', math.ceil(number)) end
-local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
-local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
-local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
-local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
-local function noteFirst(queue)
-  local _, due, lent = keysOf(queue)
-  local first = firstOf(due)
-  if first < math.huge and isOff(queue) then first = 0 end
-  first = math.min(first, firstOf(lent))
-  if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
-end
-local function named(start)
-  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, 200)
-end
-local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
-local function read(queue, mark)
-  local entry = redis.call('HGET', (keysOf(queue)), mark)
-  if not entry then return end
-  local at = string.find(entry, '\n', 1, true)
-  local head = cjson.decode(string.sub(entry, 1, at - 1))
-  return string.sub(entry, at + 1), head[1], head[2]
-end
-local function remove(queue, mark, name)
-  local entries, due, lent = keysOf(queue)
-  if name then redis.call('ZREM', names, name) end
-  redis.call('HDEL', entries, mark)
-  return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
-end
-local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
-local function markFor(queue, start)
-  for _, name in ipairs(named(start)) do
-    local mark, home = placeIn(name)
-    if home == queue then return mark end
-  end
-  local mark = start
-  repeat mark = string.sub(redis.sha1hex(mark), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
-  return mark
-end
-local function put(queue, list, start, delayMs, text)
-  local entries, due, lent = keysOf(queue)
-  local mark = markFor(queue, start)
-  local name = start .. '\n' .. mark .. '\n' .. queue
-  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
-  redis.call('ZADD', names, 0, name)
-  redis.call('ZADD', due, whole(now + delayMs), mark)
-  redis.call('ZREM', lent, mark)
-  noteFirst(queue)
-end
-local function giveStartBack(queue)
-  local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
-  local key = rules .. ':next:' .. queue
-  if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
-end
-local function isRevoked(id)
-  return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
-end
-  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
-end
-local function isScheduled(message, list)
-  local eta = message.id and etaOf(message.headers)
-  if not eta or eta <= now then return false end
-  schedule = schedule or openSchedule()
-  if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
-  local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
-  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
-  return true
-end
-function lines.admit(text, from)
-  sorting = sorting or cjson.decode(sortingText)
-  local message = readMessage(text)
-  local key = keyOf(message, sorting.key)
-  local unique = message.id and sorting.unique[message.task or false]
-  local name = unique and callOf(message, key, unique.key) or nil
-  local group = groupOf(name)
-  local isSurvivor = isSurvivorBack(group, message)
-  if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
-    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
-    return false
-  end
-  local before, tag = scoreIfBack(message.attempt)
-  local hasYielded, isRequeued = false, false
-  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
-  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
-  local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
-  keep(entry, message.id or '?')
-  if type(message.headers['arpeggio_merged']) == 'string' then
-    local set = {merged = digits(nextNumber())}
-    call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
-    addEnded(set, '')
-  elseif name and not isSurvivor then
-    admitCall(group, entry, unique, message.isRetry)
-  else
-    lineUp(key, entry.mark, entry.score, before and not hasYielded)
-    if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
-  end
-  return before ~= nil
-end
-local function sortList(list, from, length)
-  local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
-  while left > 0 and bytes > 0 do
-    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
-    while count < #part and bytes > 0 do
-      local text = part[#part - count]
-      isBack = lines.admit(text, from)
-      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
-    end
-    call('LTRIM', list, 0, -count - 1)
-    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
-  end
-  return length, length > 0 and isBack
-end
-local function remove(entry)
-  leaveLine(entry.key, entry.mark)
-  leaveGroup(entry)
-  forget(entry)
-  unseatIfEmpty(entry.key)
-end
-function lines.remove(mark)
-  local entry = entryOf(mark)
-  if entry then remove(entry) end
-  return entry and entry.text
-end
-local function returnSome()
-  local bytes = PORTION_BYTES
-  for _ = 1, PORTION do
-    local entry, text, removeMerged = nextMerged()
-    local mark = not entry and call('ZRANGE', order, '-1', '-1')[1]
-    entry = entry or mark and entryOf(mark)
-    if not entry or bytes <= 0 then break end
-    call('RPUSH', prefix .. queue .. entry.ending, text or entry.text)
-    if removeMerged then removeMerged() else remove(entry) end
-    bytes = bytes - #entry.text
-  end
-  ring(prefix .. 'arp:bell:' .. queue)
-end
-local function removeAll()
-  nextMerged()
-  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
-  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
-  call('SREM', prefix .. 'arp:lined', queue)
-  lines.isRemoved = true
-end
-function lines.follow()
-  local wanted = sortingText and redis.sha1hex(sortingText)
-  if state.sorting ~= wanted then
-    call('HDEL', texts, '')
-    state.sorting = ''
-    if call('EXISTS', texts) == 1 then returnSome() end
-    if call('EXISTS', texts) == 1 then return false end
-    if not wanted then return removeAll() end
-    call('SADD', prefix .. 'arp:lined', queue)
-    state.sorting = wanted
-  end
-  return true
-end
-function lines.tend(endings, worker)
-  lines.worker, lines.unsorted, lines.isOpen = worker, 0, lines.follow()
-  local keys = {}
-  for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
-  local unseen = call('EXISTS', unpack(keys))
-  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
-  local isSorting = lines.isOpen
-  for at, ending in ipairs(endings) do
-    local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
-    if length ~= 0 then unseen = unseen - 1 end
-    if type(length) == 'number' and length > 0 then
-      local mayBeBack = false
-      if isSorting then length, mayBeBack = sortList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
-      if mayBeBack then lines.isOpen = false end
-      lines.unsorted = lines.unsorted + length
-    end
-  end
-  lines.hasWorkLeft = not lines.isRemoved and (lines.unsorted > 0 or not lines.isOpen)
-  if not lines.isOpen then return end
-  freePlaces(noteLeftWorker)
-  seatDue(PORTION)
-  endTimers(PORTION, function(id)
-    schedule = schedule or openSchedule()
-    return schedule.named(cjson.encode(id))[1] and SCHEDULED_MS or lines.unsorted > 0 and AWAY_MS
-  end)
-end
-local MERGED_FIRST_MS = 1000
-local WAITING_MS, EMPTY_MS = 250, 1000
-local MOST_PASSED = 100
-local COUNTED_KEYS = 100
-local passed, passedCount, refusesMerged = {}, 0, false
-local passedWithoutKey = 0
-local function takeMerged(mayRun)
-  local entry, text, removeMerged
-  if not refusesMerged then entry, text, removeMerged = nextMerged() end
-  refusesMerged = not (entry and mayRun(text))
-  if refusesMerged then
-    state.mergedSince = 0
-    return
-  end
-  if now - state.mergedSince > 2 * MERGED_FIRST_MS then state.mergedSince = now end
-  removeMerged()
-  return text
-end
-local function takeTurn(book, tag, mayRun)
-  while passedCount < MOST_PASSED do
-    local set, key, seatScore = nextSeat()
-    if not set then return end
-    call('ZREM', set, key)
-    local at = key == NO_KEY and passedWithoutKey or 0
-    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
-    local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
-    if entry and mayRun(entry.text) then
-      local isDue, roundEnd = isInRound(seatScore)
-      if not isDue then state[roundEnd] = state.number end
-      entry.score = tonumber(firstTwo[2])
-      leaveLine(key, entry.mark)
-      forget(entry)
-      noteStart(entry, lines.worker, tag)
-      if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
-      local isSurvivor = entry.call and noteTaken(entry, book, tag)
-      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
-    end
-    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
-    if entry and key == NO_KEY and firstTwo[3] then
-      passedWithoutKey = at + 1
-      seat(turns, key, tonumber(firstTwo[4]))
-    end
-    passedCount = passedCount + 1
-  end
-end
-function lines.take(book, tag, mayStart, mayRun)
-  if not lines.isOpen or lines.isPaused then return end
-  local mergedMs = now - state.mergedSince
-  local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
-  local text, key
-  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
-  text = text or takeMerged(mayRun)
-  if text or not mayStart then return text, key end
-  return takeTurn(book, tag, mayRun)
-end
-function lines.finish()
-  for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
-  passed = {}
-end
-function lines.nextRank()
-  if not lines.isOpen then return end
-  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
-  local _, _, score = nextSeat()
-  return score and rankOf(score)
-end
-function lines.nextText()
-  local _, key = nextSeat()
-  local mark = key and firstIn(lineOf(key))
-  local entry = mark and entryOf(mark)
-  return entry and entry.text
-end
-function lines.hasMerged() return lines.isOpen and not lines.isPaused and nextMerged() ~= nil end
-function lines.hasTurns() return lines.isOpen and call('EXISTS', newcomers, turns) > 0 end
-function lines.nextInMs()
-  local _, rateAt = firstIn(later)
-  local _, timerAt = firstIn(timers)
-  return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
-end
-function lines.againMs()
-  if lines.hasWorkLeft then return 0 end
-  return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, lines.nextInMs()))
-end
-local function startsOfKey(key, withinMs)
-  local byRate = every > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / every) + 1 or math.huge
-  return math.max(0, math.min(call('ZCARD', lineOf(key)), freePlacesOf(key), byRate))
-end
-function lines.startsWithin(withinMs)
-  local starts = nextMerged() and 1 or 0
-  if most == 0 and every == 0 then return starts + state.lined end
-  local ofKeys = startsOfKey(NO_KEY, withinMs)
-  for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
-    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, COUNTED_KEYS), 0
-    for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
-    if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
-  end
-  return starts + math.min(ofKeys, state.lined)
-end
-  function lines.count() return call('HLEN', texts) end
-  function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
-  function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
-  lines.parkerKey = base .. 'parker'
-  function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
-  lines.state, lines.entryOf = state, entryOf
-  function lines.close()
-    local changes = {}
-    for at, name in ipairs(fields) do
-      if state[name] ~= stored[at] then
-        changes[#changes + 1] = name
-        changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
-        stored[at] = state[name]
-      end
-    end
-    if #changes > 0 and not lines.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
-  end
-  return lines
-end
-local book, index = KEYS[1] or '', KEYS[2]
+PARK_FROM_RABBIT_LUA = r"""""" + _OPEN_LINES_LUA + r"""local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -1855,784 +1857,7 @@ local reading = {answers = answers[1] and answers, room = room, listens = room >
 lines.close()
 return cjson.encode(reading)
 """
-TAKE_FROM_REDIS_LUA = r"""
-local function ring(bell)
-  redis.call('LPUSH', bell, '1')
-  redis.call('LTRIM', bell, 0, 64 - 1)
-end
-local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 end
-local function openLines(prefix, queue, rule, time)
-  local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
-  local texts, order = base .. 'texts', base .. 'order'
-  local nowUs = time[1] * 1000000 + time[2]
-  local now = math.floor(nowUs / 1000)
-  local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
-  local function digits(number) return format('%d', number) end
-  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*)')
-  most, every = tonumber(most or 0), tonumber(every or 0)
-  local lines = {base = base, isPaused = paused == '1'}
-  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
-  local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
-  for at, name in ipairs(fields) do
-    stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
-    state[name] = stored[at]
-  end
-  local function readField(name)
-    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
-    fields[#fields + 1], stored[#stored + 1] = name, state[name]
-    return state[name]
-  end
-  local function nextNumber()
-    state.number = state.number + 1
-    return state.number
-  end
-  local function entryOf(mark)
-    local entry = call('HGET', texts, mark)
-    if not entry then return end
-    local at = string.find(entry, '\n', 1, true)
-    local head = cjson.decode(string.sub(entry, 1, at - 1))
-    return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
-  end
-  local function keep(entry, id)
-    local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
-    entry.mark = id
-    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. '\n' .. digits(nextNumber()) end
-    call('ZADD', order, digits(entry.score), entry.mark)
-    state.bytes = state.bytes + #entry.text
-  end
-  local function forget(entry)
-    call('HDEL', texts, entry.mark)
-    call('ZREM', order, entry.mark)
-    state.bytes = state.bytes - #entry.text
-  end
-local MOST_BODY_BYTES = 1024 * 1024
-local MOST_KEY_BYTES = 200
-local LONG_NUMBER = string.rep('%d', 16)
-local sixBits
-local threeBytes = setmetatable({}, {__index = function(known, four)
-  local a, b, c, d = string.byte(four, 1, 4)
-  local bits = sixBits[a] * 262144 + sixBits[b] * 4096 + sixBits[c] * 64 + sixBits[d]
-  local bytes = string.char(math.floor(bits / 65536), math.floor(bits / 256) % 256, bits % 256)
-  known[four] = d == 61 and string.sub(bytes, 1, c == 61 and 1 or 2) or bytes
-  return known[four]
-end})
-local function fromBase64(text)
-  if not sixBits then
-    sixBits = {[43] = 62, [47] = 63, [61] = 0}
-    for at = 0, 25 do sixBits[65 + at], sixBits[97 + at] = at, 26 + at end
-    for at = 0, 9 do sixBits[48 + at] = 52 + at end
-  end
-  return (string.gsub(text, '....', threeBytes))
-end
-local function decodeExactly(text)
-  if not (string.find(text, LONG_NUMBER) or string.find(text, '[]', 3, true)) then return cjson.decode(text) end
-  local function long(number) return #number > 15 and string.find(number, '^%-?%d+$') and '"\\u0001' .. number .. '"' end
-  local unquoted = string.gsub(text, '\\[\\"]', {['\\\\'] = '\\u005c', ['\\"'] = '\\u0022'})
-  return cjson.decode((string.gsub(unquoted, '([^"]*)("?[^"]*"?)', function(between, quoted)
-    return string.gsub(string.gsub(between, '[-+.%deE]+', long), '%[%]', '"\\u0001[]"') .. quoted
-  end)))
-end
-local function canonical(value)
-  local kind = type(value)
-  if kind == 'number' then return format(value % 1 == 0 and math.abs(value) < 1e17 and '%.0f' or '%.17g', value) end
-  if kind == 'string' and string.byte(value) == 1 then return string.sub(value, 2) end
-  if kind ~= 'table' then return cjson.encode(value) end
-  local parts = {}
-  for name, each in pairs(value) do
-    if type(name) == 'number' then parts[name] = canonical(each) else parts[#parts + 1] = cjson.encode(name) .. ':' .. canonical(each) end
-  end
-  if value[1] ~= nil then return '[' .. table.concat(parts, ',') .. ']' end
-  table.sort(parts)
-  return '{' .. table.concat(parts, ',') .. '}'
-end
-local function tableIn(value) return type(value) == 'table' and value or {} end
-local function isDoubtful(value)
-  if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
-  for _, each in pairs(value) do
-    if isDoubtful(each) then return true end
-  end
-  return next(value) == nil
-end
-local function argumentsOf(message, decode)
-  if message[decode] then return message[decode] end
-  local envelope = message.envelope
-  assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
-  assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
-  message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
-  local body = decode(message.body)
-  message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
-  return message[decode]
-end
-local function allArgumentsOf(message)
-  local all = argumentsOf(message, cjson.decode)
-  local isExact = not (next(all.args) and isDoubtful(all.args) or next(all.kwargs) and isDoubtful(all.kwargs))
-  return isExact and all or argumentsOf(message, decodeExactly)
-end
-local function valueAt(message, path, isExact)
-  local value = message.task
-  if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
-  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message, isExact and decodeExactly or cjson.decode)[path[1]] end
-  for at = 2, #path do
-    local step, within = path[at], tableIn(value)
-    value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
-    assert(type(value) ~= 'table' or not value['arpeggio.dev/mark'])
-  end
-  if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
-  if value ~= cjson.null then return value end
-end
-local function keyOf(message, path)
-  if not path then return NO_KEY end
-  local isRead, value = pcall(valueAt, message, path)
-  if not isRead or not message.envelope.body then return UNREADABLE end
-  if value == nil then return NO_KEY end
-  local text = type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value)
-  if #text <= MOST_KEY_BYTES then return '=' .. text end
-  return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
-end
-local function callOf(message, key, path)
-  if key == UNREADABLE then return end
-  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
-  if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
-end
-local function etaOf(headers)
-  if type(headers.eta) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
-  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
-  if not sign or tonumber(second) > 61 then return end
-  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
-  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
-  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
-  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
-end
-local function isLaterAttempt(headers)
-  local id = headers['arpeggio_key'] and (tableIn(headers['arpeggio_step_id'])[1] or headers.id)
-  return type(id) == 'string' and (tonumber(string.sub(id, -5), 16) or 0) % 262144 >= 4
-end
-local function readMessage(text)
-  local isJson, envelope = pcall(cjson.decode, text)
-  envelope = tableIn(isJson and envelope)
-  local headers = tableIn(envelope.headers)
-  local task = tableIn(headers['arpeggio_given_values'])[2] or headers.task
-  local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
-  if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
-  return {
-    text = text, envelope = envelope, headers = headers, id = id, retries = retries,
-    task = type(task) == 'string' and task or nil,
-    attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
-    isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
-  }
-end
-local function isSentBack(headers, tag)
-  local isYielded = headers['arpeggio_yielded'] == tag
-  local isRequeued = headers.redelivered == true and (isYielded or not headers['arpeggio_deaths'])
-  return isYielded or isRequeued, isRequeued
-end
-local function findField(text, name, pattern)
-  local at = 0
-  while true do
-    at = select(2, string.find(text, name .. '"', at + 1, true))
-    if not at then return end
-    local from, to = string.match(text, '^%s*:%s*()' .. pattern .. '()', at + 1)
-    if from and string.byte(text, at - #name - 1) == 34 then return from, to end
-  end
-end
-local function withField(text, name, json)
-  local from, to = findField(text, name, '"[^"]*"')
-  return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
-end
-local function withHeader(text, name, value)
-  local json = cjson.encode(value)
-  local replaced = withField(text, name, json)
-  local at = not replaced and findField(text, 'headers', '{')
-  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
-end
-local CHECK_MS, CHECKED_WORKERS = 200, 20
-local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
-local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
-local function lineOf(key) return base .. 'line$' .. key end
-local function rankOf(score) return math.floor(score / RANK) end
-local function firstIn(set)
-  local first = call('ZRANGE', set, '0', '0', 'WITHSCORES')
-  return first[1], tonumber(first[2])
-end
-local function freePlacesOf(key)
-  if most == 0 or key == NO_KEY then return math.huge end
-  return most - tonumber(call('HGET', running, key) or 0)
-end
-local burstUs = every > 0 and (math.max(1, math.floor(100 * 1000 / every)) - 1) * every or 0
-local function nextStartOf(key)
-  if every == 0 or key == NO_KEY then return 0 end
-  return math.max((tonumber(call('ZSCORE', started, key)) or 0) + every, nowUs - burstUs)
-end
-local function isHeldBack(key)
-  if freePlacesOf(key) <= 0 then return call('ZADD', full, '0', key) end
-  local startUs = nextStartOf(key)
-  return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
-end
-local function seat(set, key, score)
-  if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
-end
-local function seatAgain(key)
-  local _, score = firstIn(lineOf(key))
-  if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
-end
-local function lineUp(key, mark, score, isBack)
-  local _, firstScore = firstIn(lineOf(key))
-  state.lined = state.lined + call('ZADD', lineOf(key), digits(score), mark)
-  if isBack then
-    call('ZREM', turns, key)
-    call('ZADD', newcomers, 'LT', digits(rankOf(math.min(score, firstScore or score)) * RANK), key)
-  elseif not firstScore or rankOf(score) < rankOf(firstScore) then
-    seat(call('ZSCORE', turns, key) and turns or newcomers, key, score)
-  end
-end
-local function leaveLine(key, mark) state.lined = state.lined - call('ZREM', lineOf(key), mark) end
-local function unseatIfEmpty(key)
-  if call('EXISTS', lineOf(key)) == 1 then return end
-  for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
-end
-local function isInRound(score)
-  local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
-  return score % RANK <= (state[name] or readField(name)), name
-end
-local function nextSeat()
-  local newKey, newScore = firstIn(newcomers)
-  local oldKey, oldScore = firstIn(turns)
-  if not newKey then return oldKey and turns, oldKey, oldScore end
-  if oldKey then
-    local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
-    local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
-    if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
-  end
-  return newcomers, newKey, newScore
-end
-local function noteStart(entry, worker, tag)
-  local key = entry.key
-  call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
-  call('HINCRBY', running, key, '1')
-  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, digits(entry.score) .. '\n' .. worker .. '\n' .. tag) end
-  if every > 0 and key ~= NO_KEY then call('ZADD', started, digits(nextStartOf(key)), key) end
-  if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
-  lines.notedWorker = worker
-end
-local function isHeld(book, tag)
-  return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
-end
-local returners = {}
-local function checkSoon(worker)
-  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
-end
-local function scoreIfBack(attempt)
-  local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
-  if not score or isHeld(book, tag) then return end
-  checkSoon(worker)
-  return tonumber(score), tag
-end
-local function checkPlaces(worker, left)
-  local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
-  local all, count = call('HGETALL', places), 0
-  for at = 1, #all, 2 do
-    local tag = all[at]
-    if isHeld(book, tag) then
-      count = count + 1
-    else
-      local key, attempt, name = unpack(cjson.decode(all[at + 1]))
-      call('HDEL', places, tag)
-      call('HDEL', taken, attempt)
-      if call('HINCRBY', running, key, '-1') <= 0 then call('HDEL', running, key) end
-      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
-      if name then left(name, book, tag) end
-    end
-  end
-  if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
-end
-local function freePlaces(left)
-  if lines.worker then checkSoon(lines.worker) end
-  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
-  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
-    checkPlaces(worker, left)
-  end
-end
-local function seatDue(mostKeys)
-  local limits = most .. ' ' .. digits(every)
-  if state.limits ~= limits then
-    call('HDEL', texts, '')
-    call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
-    call('DEL', full)
-    if every == 0 then call('DEL', started) end
-    state.limits = limits
-  end
-  for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
-    call('ZREM', later, key)
-    seatAgain(key)
-  end
-  if every > 0 then call('ZREMRANGEBYSCORE', started, '-inf', digits(nowUs - every - burstUs)) end
-end
-local AWAY_MS = 5000
-local SCHEDULED_MS = 15000
-local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
-local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
-local function groupOf(name)
-  local text = name and call('HGET', calls, name)
-  return text and cjson.decode(text) or nil
-end
-local function settleGroup(name, group)
-  local waiting, at = group.waiting, group.running and group.running.awayUntil
-  if waiting and not waiting.isLined and not group.running then
-    if waiting.dueAt > now then
-      at = waiting.dueAt
-    else
-      lineUp(group.key, waiting.mark, tonumber(waiting.score))
-      waiting.isLined = true
-    end
-  end
-  if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
-  if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
-end
-local function replaceSurvivor(group, gone)
-  if group.waiting then
-    local set = setOf(group.waiting)
-    if call('EXISTS', setOf(gone)) == 1 then call('ZUNIONSTORE', set, 2, set, setOf(gone)) end
-    return call('DEL', setOf(gone))
-  end
-  local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
-  if not heir[1] then return end
-  state.merged = state.merged - 1
-  local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
-  group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
-end
-local function loseRunning(group)
-  local gone = group.running
-  group.running = nil
-  replaceSurvivor(group, gone)
-end
-local function merge(survivor, mark)
-  call('ZADD', setOf(survivor), digits(tonumber(call('ZSCORE', order, mark)) % RANK), mark)
-  state.merged = state.merged + 1
-end
-local function isSurvivorBack(group, message)
-  local survivor = group and group.running
-  if not survivor or survivor.id ~= message.id or survivor.mark then return false end
-  return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
-end
-local function noteWhere(name, group, where)
-  local survivor = group.running
-  survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
-  settleGroup(name, group)
-end
-local function admitCall(group, entry, unique, isRetry)
-  if group and isRetry then return merge(group.waiting or group.running, entry.mark) end
-  group = group or {key = entry.key}
-  group.keepsLast = unique.keepsLast
-  local waiting = group.waiting
-  if not waiting and group.running and not group.keepsLast then return merge(group.running, entry.mark) end
-  if not waiting then
-    waiting = {mark = entry.mark, score = digits(entry.score), since = now, merged = digits(nextNumber())}
-    group.waiting = waiting
-  else
-    if waiting.isLined then leaveLine(group.key, waiting.mark) end
-    merge(waiting, group.keepsLast and waiting.mark or entry.mark)
-    waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
-    waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
-  end
-  waiting.dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
-  settleGroup(entry.call, group)
-end
-local function noteTaken(entry, book, tag)
-  local group = groupOf(entry.call)
-  if not group then return false end
-  local id, retries = string.match(entry.attempt, '^(.*)%.([^.]*)$')
-  if group.waiting and group.waiting.mark == entry.mark then
-    group.running, group.waiting = {id = id, merged = group.waiting.merged}, nil
-  elseif not (group.running and group.running.mark == entry.mark) then
-    return false
-  end
-  group.running.retries = tonumber(retries) or 0
-  noteWhere(entry.call, group, {book = book, tag = tag})
-  return true
-end
-local function noteLeftWorker(name, book, tag)
-  local group = groupOf(name)
-  local survivor = group and group.running
-  if survivor and survivor.book == book and survivor.tag == tag then noteWhere(name, group, {awayUntil = now + AWAY_MS}) end
-end
-local function leaveGroup(entry)
-  local group = groupOf(entry.call)
-  if not group then return end
-  local waiting, survivor = group.waiting, group.running
-  if waiting and waiting.mark == entry.mark then
-    group.waiting = nil
-    replaceSurvivor(group, waiting)
-  elseif survivor and survivor.mark == entry.mark then
-    loseRunning(group)
-  else
-    if waiting then call('ZREM', setOf(waiting), entry.mark) end
-    if survivor then call('ZREM', setOf(survivor), entry.mark) end
-  end
-  settleGroup(entry.call, group)
-end
-local function endTimers(mostTimers, whereabouts)
-  for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
-    local group = groupOf(name) or {}
-    if group.running and group.running.awayUntil then
-      local forMs = whereabouts(group.running.id)
-      if forMs then group.running.awayUntil = now + forMs else loseRunning(group) end
-    end
-    settleGroup(name, group)
-  end
-end
-local function addEnded(set, outcome)
-  call('HSET', outcomes, set.merged, outcome)
-  call('RPUSH', ended, set.merged)
-end
-local function withoutExpiry(text)
-  local changed = withField(text, 'expires', 'null')
-  return changed and withoutExpiry(changed) or text
-end
-local function nextMerged()
-  while true do
-    local number = call('LINDEX', ended, '0')
-    if not number then return end
-    local set = setOf({merged = number})
-    local mark, arrival = firstIn(set)
-    local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
-    if entry then
-      local outcome, text = call('HGET', outcomes, number) or '', entry.text
-      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'arpeggio_merged', outcome) end
-      return entry, text, function()
-        call('ZREM', set, mark)
-        forget(entry)
-      end
-    elseif mark then
-      call('ZREM', set, mark)
-    else
-      call('LPOP', ended)
-      call('HDEL', outcomes, number)
-    end
-  end
-end
-function lines.endSurvivor(name, id, outcome)
-  local group = groupOf(name)
-  if not (group and group.running and group.running.id == id) then return false end
-  local isAwaited = call('EXISTS', setOf(group.running)) == 1
-  if isAwaited and outcome == nil then return true end
-  call('HDEL', texts, '')
-  if isAwaited and outcome then
-    addEnded(group.running, outcome)
-    group.running = nil
-  else
-    loseRunning(group)
-  end
-  settleGroup(name, group)
-  return false
-end
-local PORTION, PORTION_BYTES = 200, 256 * 1024
-local sorting, schedule
-local function openSchedule()
-local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
-local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
-local time = redis.call('TIME')
-local now = time[1] * 1000 + time[2] / 1000
-local function whole(number) return string.format('%.0f', math.ceil(number)) end
-local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
-local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
-local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
-local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
-local function noteFirst(queue)
-  local _, due, lent = keysOf(queue)
-  local first = firstOf(due)
-  if first < math.huge and isOff(queue) then first = 0 end
-  first = math.min(first, firstOf(lent))
-  if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
-end
-local function named(start)
-  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, 200)
-end
-local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
-local function read(queue, mark)
-  local entry = redis.call('HGET', (keysOf(queue)), mark)
-  if not entry then return end
-  local at = string.find(entry, '\n', 1, true)
-  local head = cjson.decode(string.sub(entry, 1, at - 1))
-  return string.sub(entry, at + 1), head[1], head[2]
-end
-local function remove(queue, mark, name)
-  local entries, due, lent = keysOf(queue)
-  if name then redis.call('ZREM', names, name) end
-  redis.call('HDEL', entries, mark)
-  return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
-end
-local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
-local function markFor(queue, start)
-  for _, name in ipairs(named(start)) do
-    local mark, home = placeIn(name)
-    if home == queue then return mark end
-  end
-  local mark = start
-  repeat mark = string.sub(redis.sha1hex(mark), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
-  return mark
-end
-local function put(queue, list, start, delayMs, text)
-  local entries, due, lent = keysOf(queue)
-  local mark = markFor(queue, start)
-  local name = start .. '\n' .. mark .. '\n' .. queue
-  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
-  redis.call('ZADD', names, 0, name)
-  redis.call('ZADD', due, whole(now + delayMs), mark)
-  redis.call('ZREM', lent, mark)
-  noteFirst(queue)
-end
-local function giveStartBack(queue)
-  local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
-  local key = rules .. ':next:' .. queue
-  if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
-end
-local function isRevoked(id)
-  return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
-end
-  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
-end
-local function isScheduled(message, list)
-  local eta = message.id and etaOf(message.headers)
-  if not eta or eta <= now then return false end
-  schedule = schedule or openSchedule()
-  if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
-  local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
-  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
-  return true
-end
-function lines.admit(text, from)
-  sorting = sorting or cjson.decode(sortingText)
-  local message = readMessage(text)
-  local key = keyOf(message, sorting.key)
-  local unique = message.id and sorting.unique[message.task or false]
-  local name = unique and callOf(message, key, unique.key) or nil
-  local group = groupOf(name)
-  local isSurvivor = isSurvivorBack(group, message)
-  if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
-    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
-    return false
-  end
-  local before, tag = scoreIfBack(message.attempt)
-  local hasYielded, isRequeued = false, false
-  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
-  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
-  local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
-  keep(entry, message.id or '?')
-  if type(message.headers['arpeggio_merged']) == 'string' then
-    local set = {merged = digits(nextNumber())}
-    call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
-    addEnded(set, '')
-  elseif name and not isSurvivor then
-    admitCall(group, entry, unique, message.isRetry)
-  else
-    lineUp(key, entry.mark, entry.score, before and not hasYielded)
-    if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
-  end
-  return before ~= nil
-end
-local function sortList(list, from, length)
-  local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
-  while left > 0 and bytes > 0 do
-    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
-    while count < #part and bytes > 0 do
-      local text = part[#part - count]
-      isBack = lines.admit(text, from)
-      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
-    end
-    call('LTRIM', list, 0, -count - 1)
-    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
-  end
-  return length, length > 0 and isBack
-end
-local function remove(entry)
-  leaveLine(entry.key, entry.mark)
-  leaveGroup(entry)
-  forget(entry)
-  unseatIfEmpty(entry.key)
-end
-function lines.remove(mark)
-  local entry = entryOf(mark)
-  if entry then remove(entry) end
-  return entry and entry.text
-end
-local function returnSome()
-  local bytes = PORTION_BYTES
-  for _ = 1, PORTION do
-    local entry, text, removeMerged = nextMerged()
-    local mark = not entry and call('ZRANGE', order, '-1', '-1')[1]
-    entry = entry or mark and entryOf(mark)
-    if not entry or bytes <= 0 then break end
-    call('RPUSH', prefix .. queue .. entry.ending, text or entry.text)
-    if removeMerged then removeMerged() else remove(entry) end
-    bytes = bytes - #entry.text
-  end
-  ring(prefix .. 'arp:bell:' .. queue)
-end
-local function removeAll()
-  nextMerged()
-  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
-  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
-  call('SREM', prefix .. 'arp:lined', queue)
-  lines.isRemoved = true
-end
-function lines.follow()
-  local wanted = sortingText and redis.sha1hex(sortingText)
-  if state.sorting ~= wanted then
-    call('HDEL', texts, '')
-    state.sorting = ''
-    if call('EXISTS', texts) == 1 then returnSome() end
-    if call('EXISTS', texts) == 1 then return false end
-    if not wanted then return removeAll() end
-    call('SADD', prefix .. 'arp:lined', queue)
-    state.sorting = wanted
-  end
-  return true
-end
-function lines.tend(endings, worker)
-  lines.worker, lines.unsorted, lines.isOpen = worker, 0, lines.follow()
-  local keys = {}
-  for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
-  local unseen = call('EXISTS', unpack(keys))
-  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
-  local isSorting = lines.isOpen
-  for at, ending in ipairs(endings) do
-    local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
-    if length ~= 0 then unseen = unseen - 1 end
-    if type(length) == 'number' and length > 0 then
-      local mayBeBack = false
-      if isSorting then length, mayBeBack = sortList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
-      if mayBeBack then lines.isOpen = false end
-      lines.unsorted = lines.unsorted + length
-    end
-  end
-  lines.hasWorkLeft = not lines.isRemoved and (lines.unsorted > 0 or not lines.isOpen)
-  if not lines.isOpen then return end
-  freePlaces(noteLeftWorker)
-  seatDue(PORTION)
-  endTimers(PORTION, function(id)
-    schedule = schedule or openSchedule()
-    return schedule.named(cjson.encode(id))[1] and SCHEDULED_MS or lines.unsorted > 0 and AWAY_MS
-  end)
-end
-local MERGED_FIRST_MS = 1000
-local WAITING_MS, EMPTY_MS = 250, 1000
-local MOST_PASSED = 100
-local COUNTED_KEYS = 100
-local passed, passedCount, refusesMerged = {}, 0, false
-local passedWithoutKey = 0
-local function takeMerged(mayRun)
-  local entry, text, removeMerged
-  if not refusesMerged then entry, text, removeMerged = nextMerged() end
-  refusesMerged = not (entry and mayRun(text))
-  if refusesMerged then
-    state.mergedSince = 0
-    return
-  end
-  if now - state.mergedSince > 2 * MERGED_FIRST_MS then state.mergedSince = now end
-  removeMerged()
-  return text
-end
-local function takeTurn(book, tag, mayRun)
-  while passedCount < MOST_PASSED do
-    local set, key, seatScore = nextSeat()
-    if not set then return end
-    call('ZREM', set, key)
-    local at = key == NO_KEY and passedWithoutKey or 0
-    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
-    local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
-    if entry and mayRun(entry.text) then
-      local isDue, roundEnd = isInRound(seatScore)
-      if not isDue then state[roundEnd] = state.number end
-      entry.score = tonumber(firstTwo[2])
-      leaveLine(key, entry.mark)
-      forget(entry)
-      noteStart(entry, lines.worker, tag)
-      if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
-      local isSurvivor = entry.call and noteTaken(entry, book, tag)
-      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
-    end
-    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
-    if entry and key == NO_KEY and firstTwo[3] then
-      passedWithoutKey = at + 1
-      seat(turns, key, tonumber(firstTwo[4]))
-    end
-    passedCount = passedCount + 1
-  end
-end
-function lines.take(book, tag, mayStart, mayRun)
-  if not lines.isOpen or lines.isPaused then return end
-  local mergedMs = now - state.mergedSince
-  local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
-  local text, key
-  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
-  text = text or takeMerged(mayRun)
-  if text or not mayStart then return text, key end
-  return takeTurn(book, tag, mayRun)
-end
-function lines.finish()
-  for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
-  passed = {}
-end
-function lines.nextRank()
-  if not lines.isOpen then return end
-  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
-  local _, _, score = nextSeat()
-  return score and rankOf(score)
-end
-function lines.nextText()
-  local _, key = nextSeat()
-  local mark = key and firstIn(lineOf(key))
-  local entry = mark and entryOf(mark)
-  return entry and entry.text
-end
-function lines.hasMerged() return lines.isOpen and not lines.isPaused and nextMerged() ~= nil end
-function lines.hasTurns() return lines.isOpen and call('EXISTS', newcomers, turns) > 0 end
-function lines.nextInMs()
-  local _, rateAt = firstIn(later)
-  local _, timerAt = firstIn(timers)
-  return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
-end
-function lines.againMs()
-  if lines.hasWorkLeft then return 0 end
-  return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, lines.nextInMs()))
-end
-local function startsOfKey(key, withinMs)
-  local byRate = every > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / every) + 1 or math.huge
-  return math.max(0, math.min(call('ZCARD', lineOf(key)), freePlacesOf(key), byRate))
-end
-function lines.startsWithin(withinMs)
-  local starts = nextMerged() and 1 or 0
-  if most == 0 and every == 0 then return starts + state.lined end
-  local ofKeys = startsOfKey(NO_KEY, withinMs)
-  for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
-    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, COUNTED_KEYS), 0
-    for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
-    if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
-  end
-  return starts + math.min(ofKeys, state.lined)
-end
-  function lines.count() return call('HLEN', texts) end
-  function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
-  function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
-  lines.parkerKey = base .. 'parker'
-  function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
-  lines.state, lines.entryOf = state, entryOf
-  function lines.close()
-    local changes = {}
-    for at, name in ipairs(fields) do
-      if state[name] ~= stored[at] then
-        changes[#changes + 1] = name
-        changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
-        stored[at] = state[name]
-      end
-    end
-    if #changes > 0 and not lines.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
-  end
-  return lines
-end
-local PAUSED_MS, FULL_MS = 1000, 250
+TAKE_FROM_REDIS_LUA = r"""""" + _OPEN_LINES_LUA + r"""local PAUSED_MS, FULL_MS = 1000, 250
 local CHECKED_PLACES = 200
 local RULES_KEPT_SECONDS = 7 * 86400
 local function countPlaces(places, most, time)
@@ -2968,784 +2193,7 @@ end
 for bell in pairs(bells) do ring(bell) end
 return moved
 """
-END_UNIQUE_LUA = r"""
-local function ring(bell)
-  redis.call('LPUSH', bell, '1')
-  redis.call('LTRIM', bell, 0, 64 - 1)
-end
-local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 end
-local function openLines(prefix, queue, rule, time)
-  local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
-  local texts, order = base .. 'texts', base .. 'order'
-  local nowUs = time[1] * 1000000 + time[2]
-  local now = math.floor(nowUs / 1000)
-  local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
-  local function digits(number) return format('%d', number) end
-  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*)')
-  most, every = tonumber(most or 0), tonumber(every or 0)
-  local lines = {base = base, isPaused = paused == '1'}
-  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
-  local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
-  for at, name in ipairs(fields) do
-    stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
-    state[name] = stored[at]
-  end
-  local function readField(name)
-    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
-    fields[#fields + 1], stored[#stored + 1] = name, state[name]
-    return state[name]
-  end
-  local function nextNumber()
-    state.number = state.number + 1
-    return state.number
-  end
-  local function entryOf(mark)
-    local entry = call('HGET', texts, mark)
-    if not entry then return end
-    local at = string.find(entry, '\n', 1, true)
-    local head = cjson.decode(string.sub(entry, 1, at - 1))
-    return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
-  end
-  local function keep(entry, id)
-    local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
-    entry.mark = id
-    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. '\n' .. digits(nextNumber()) end
-    call('ZADD', order, digits(entry.score), entry.mark)
-    state.bytes = state.bytes + #entry.text
-  end
-  local function forget(entry)
-    call('HDEL', texts, entry.mark)
-    call('ZREM', order, entry.mark)
-    state.bytes = state.bytes - #entry.text
-  end
-local MOST_BODY_BYTES = 1024 * 1024
-local MOST_KEY_BYTES = 200
-local LONG_NUMBER = string.rep('%d', 16)
-local sixBits
-local threeBytes = setmetatable({}, {__index = function(known, four)
-  local a, b, c, d = string.byte(four, 1, 4)
-  local bits = sixBits[a] * 262144 + sixBits[b] * 4096 + sixBits[c] * 64 + sixBits[d]
-  local bytes = string.char(math.floor(bits / 65536), math.floor(bits / 256) % 256, bits % 256)
-  known[four] = d == 61 and string.sub(bytes, 1, c == 61 and 1 or 2) or bytes
-  return known[four]
-end})
-local function fromBase64(text)
-  if not sixBits then
-    sixBits = {[43] = 62, [47] = 63, [61] = 0}
-    for at = 0, 25 do sixBits[65 + at], sixBits[97 + at] = at, 26 + at end
-    for at = 0, 9 do sixBits[48 + at] = 52 + at end
-  end
-  return (string.gsub(text, '....', threeBytes))
-end
-local function decodeExactly(text)
-  if not (string.find(text, LONG_NUMBER) or string.find(text, '[]', 3, true)) then return cjson.decode(text) end
-  local function long(number) return #number > 15 and string.find(number, '^%-?%d+$') and '"\\u0001' .. number .. '"' end
-  local unquoted = string.gsub(text, '\\[\\"]', {['\\\\'] = '\\u005c', ['\\"'] = '\\u0022'})
-  return cjson.decode((string.gsub(unquoted, '([^"]*)("?[^"]*"?)', function(between, quoted)
-    return string.gsub(string.gsub(between, '[-+.%deE]+', long), '%[%]', '"\\u0001[]"') .. quoted
-  end)))
-end
-local function canonical(value)
-  local kind = type(value)
-  if kind == 'number' then return format(value % 1 == 0 and math.abs(value) < 1e17 and '%.0f' or '%.17g', value) end
-  if kind == 'string' and string.byte(value) == 1 then return string.sub(value, 2) end
-  if kind ~= 'table' then return cjson.encode(value) end
-  local parts = {}
-  for name, each in pairs(value) do
-    if type(name) == 'number' then parts[name] = canonical(each) else parts[#parts + 1] = cjson.encode(name) .. ':' .. canonical(each) end
-  end
-  if value[1] ~= nil then return '[' .. table.concat(parts, ',') .. ']' end
-  table.sort(parts)
-  return '{' .. table.concat(parts, ',') .. '}'
-end
-local function tableIn(value) return type(value) == 'table' and value or {} end
-local function isDoubtful(value)
-  if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
-  for _, each in pairs(value) do
-    if isDoubtful(each) then return true end
-  end
-  return next(value) == nil
-end
-local function argumentsOf(message, decode)
-  if message[decode] then return message[decode] end
-  local envelope = message.envelope
-  assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
-  assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
-  message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
-  local body = decode(message.body)
-  message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
-  return message[decode]
-end
-local function allArgumentsOf(message)
-  local all = argumentsOf(message, cjson.decode)
-  local isExact = not (next(all.args) and isDoubtful(all.args) or next(all.kwargs) and isDoubtful(all.kwargs))
-  return isExact and all or argumentsOf(message, decodeExactly)
-end
-local function valueAt(message, path, isExact)
-  local value = message.task
-  if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
-  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message, isExact and decodeExactly or cjson.decode)[path[1]] end
-  for at = 2, #path do
-    local step, within = path[at], tableIn(value)
-    value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
-    assert(type(value) ~= 'table' or not value['arpeggio.dev/mark'])
-  end
-  if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
-  if value ~= cjson.null then return value end
-end
-local function keyOf(message, path)
-  if not path then return NO_KEY end
-  local isRead, value = pcall(valueAt, message, path)
-  if not isRead or not message.envelope.body then return UNREADABLE end
-  if value == nil then return NO_KEY end
-  local text = type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value)
-  if #text <= MOST_KEY_BYTES then return '=' .. text end
-  return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
-end
-local function callOf(message, key, path)
-  if key == UNREADABLE then return end
-  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
-  if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
-end
-local function etaOf(headers)
-  if type(headers.eta) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
-  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
-  if not sign or tonumber(second) > 61 then return end
-  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
-  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
-  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
-  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
-end
-local function isLaterAttempt(headers)
-  local id = headers['arpeggio_key'] and (tableIn(headers['arpeggio_step_id'])[1] or headers.id)
-  return type(id) == 'string' and (tonumber(string.sub(id, -5), 16) or 0) % 262144 >= 4
-end
-local function readMessage(text)
-  local isJson, envelope = pcall(cjson.decode, text)
-  envelope = tableIn(isJson and envelope)
-  local headers = tableIn(envelope.headers)
-  local task = tableIn(headers['arpeggio_given_values'])[2] or headers.task
-  local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
-  if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
-  return {
-    text = text, envelope = envelope, headers = headers, id = id, retries = retries,
-    task = type(task) == 'string' and task or nil,
-    attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
-    isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
-  }
-end
-local function isSentBack(headers, tag)
-  local isYielded = headers['arpeggio_yielded'] == tag
-  local isRequeued = headers.redelivered == true and (isYielded or not headers['arpeggio_deaths'])
-  return isYielded or isRequeued, isRequeued
-end
-local function findField(text, name, pattern)
-  local at = 0
-  while true do
-    at = select(2, string.find(text, name .. '"', at + 1, true))
-    if not at then return end
-    local from, to = string.match(text, '^%s*:%s*()' .. pattern .. '()', at + 1)
-    if from and string.byte(text, at - #name - 1) == 34 then return from, to end
-  end
-end
-local function withField(text, name, json)
-  local from, to = findField(text, name, '"[^"]*"')
-  return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
-end
-local function withHeader(text, name, value)
-  local json = cjson.encode(value)
-  local replaced = withField(text, name, json)
-  local at = not replaced and findField(text, 'headers', '{')
-  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
-end
-local CHECK_MS, CHECKED_WORKERS = 200, 20
-local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
-local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
-local function lineOf(key) return base .. 'line$' .. key end
-local function rankOf(score) return math.floor(score / RANK) end
-local function firstIn(set)
-  local first = call('ZRANGE', set, '0', '0', 'WITHSCORES')
-  return first[1], tonumber(first[2])
-end
-local function freePlacesOf(key)
-  if most == 0 or key == NO_KEY then return math.huge end
-  return most - tonumber(call('HGET', running, key) or 0)
-end
-local burstUs = every > 0 and (math.max(1, math.floor(100 * 1000 / every)) - 1) * every or 0
-local function nextStartOf(key)
-  if every == 0 or key == NO_KEY then return 0 end
-  return math.max((tonumber(call('ZSCORE', started, key)) or 0) + every, nowUs - burstUs)
-end
-local function isHeldBack(key)
-  if freePlacesOf(key) <= 0 then return call('ZADD', full, '0', key) end
-  local startUs = nextStartOf(key)
-  return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
-end
-local function seat(set, key, score)
-  if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
-end
-local function seatAgain(key)
-  local _, score = firstIn(lineOf(key))
-  if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
-end
-local function lineUp(key, mark, score, isBack)
-  local _, firstScore = firstIn(lineOf(key))
-  state.lined = state.lined + call('ZADD', lineOf(key), digits(score), mark)
-  if isBack then
-    call('ZREM', turns, key)
-    call('ZADD', newcomers, 'LT', digits(rankOf(math.min(score, firstScore or score)) * RANK), key)
-  elseif not firstScore or rankOf(score) < rankOf(firstScore) then
-    seat(call('ZSCORE', turns, key) and turns or newcomers, key, score)
-  end
-end
-local function leaveLine(key, mark) state.lined = state.lined - call('ZREM', lineOf(key), mark) end
-local function unseatIfEmpty(key)
-  if call('EXISTS', lineOf(key)) == 1 then return end
-  for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
-end
-local function isInRound(score)
-  local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
-  return score % RANK <= (state[name] or readField(name)), name
-end
-local function nextSeat()
-  local newKey, newScore = firstIn(newcomers)
-  local oldKey, oldScore = firstIn(turns)
-  if not newKey then return oldKey and turns, oldKey, oldScore end
-  if oldKey then
-    local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
-    local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
-    if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
-  end
-  return newcomers, newKey, newScore
-end
-local function noteStart(entry, worker, tag)
-  local key = entry.key
-  call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
-  call('HINCRBY', running, key, '1')
-  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, digits(entry.score) .. '\n' .. worker .. '\n' .. tag) end
-  if every > 0 and key ~= NO_KEY then call('ZADD', started, digits(nextStartOf(key)), key) end
-  if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
-  lines.notedWorker = worker
-end
-local function isHeld(book, tag)
-  return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
-end
-local returners = {}
-local function checkSoon(worker)
-  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
-end
-local function scoreIfBack(attempt)
-  local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
-  if not score or isHeld(book, tag) then return end
-  checkSoon(worker)
-  return tonumber(score), tag
-end
-local function checkPlaces(worker, left)
-  local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
-  local all, count = call('HGETALL', places), 0
-  for at = 1, #all, 2 do
-    local tag = all[at]
-    if isHeld(book, tag) then
-      count = count + 1
-    else
-      local key, attempt, name = unpack(cjson.decode(all[at + 1]))
-      call('HDEL', places, tag)
-      call('HDEL', taken, attempt)
-      if call('HINCRBY', running, key, '-1') <= 0 then call('HDEL', running, key) end
-      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
-      if name then left(name, book, tag) end
-    end
-  end
-  if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
-end
-local function freePlaces(left)
-  if lines.worker then checkSoon(lines.worker) end
-  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
-  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
-    checkPlaces(worker, left)
-  end
-end
-local function seatDue(mostKeys)
-  local limits = most .. ' ' .. digits(every)
-  if state.limits ~= limits then
-    call('HDEL', texts, '')
-    call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
-    call('DEL', full)
-    if every == 0 then call('DEL', started) end
-    state.limits = limits
-  end
-  for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
-    call('ZREM', later, key)
-    seatAgain(key)
-  end
-  if every > 0 then call('ZREMRANGEBYSCORE', started, '-inf', digits(nowUs - every - burstUs)) end
-end
-local AWAY_MS = 5000
-local SCHEDULED_MS = 15000
-local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
-local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
-local function groupOf(name)
-  local text = name and call('HGET', calls, name)
-  return text and cjson.decode(text) or nil
-end
-local function settleGroup(name, group)
-  local waiting, at = group.waiting, group.running and group.running.awayUntil
-  if waiting and not waiting.isLined and not group.running then
-    if waiting.dueAt > now then
-      at = waiting.dueAt
-    else
-      lineUp(group.key, waiting.mark, tonumber(waiting.score))
-      waiting.isLined = true
-    end
-  end
-  if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
-  if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
-end
-local function replaceSurvivor(group, gone)
-  if group.waiting then
-    local set = setOf(group.waiting)
-    if call('EXISTS', setOf(gone)) == 1 then call('ZUNIONSTORE', set, 2, set, setOf(gone)) end
-    return call('DEL', setOf(gone))
-  end
-  local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
-  if not heir[1] then return end
-  state.merged = state.merged - 1
-  local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
-  group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
-end
-local function loseRunning(group)
-  local gone = group.running
-  group.running = nil
-  replaceSurvivor(group, gone)
-end
-local function merge(survivor, mark)
-  call('ZADD', setOf(survivor), digits(tonumber(call('ZSCORE', order, mark)) % RANK), mark)
-  state.merged = state.merged + 1
-end
-local function isSurvivorBack(group, message)
-  local survivor = group and group.running
-  if not survivor or survivor.id ~= message.id or survivor.mark then return false end
-  return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
-end
-local function noteWhere(name, group, where)
-  local survivor = group.running
-  survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
-  settleGroup(name, group)
-end
-local function admitCall(group, entry, unique, isRetry)
-  if group and isRetry then return merge(group.waiting or group.running, entry.mark) end
-  group = group or {key = entry.key}
-  group.keepsLast = unique.keepsLast
-  local waiting = group.waiting
-  if not waiting and group.running and not group.keepsLast then return merge(group.running, entry.mark) end
-  if not waiting then
-    waiting = {mark = entry.mark, score = digits(entry.score), since = now, merged = digits(nextNumber())}
-    group.waiting = waiting
-  else
-    if waiting.isLined then leaveLine(group.key, waiting.mark) end
-    merge(waiting, group.keepsLast and waiting.mark or entry.mark)
-    waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
-    waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
-  end
-  waiting.dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
-  settleGroup(entry.call, group)
-end
-local function noteTaken(entry, book, tag)
-  local group = groupOf(entry.call)
-  if not group then return false end
-  local id, retries = string.match(entry.attempt, '^(.*)%.([^.]*)$')
-  if group.waiting and group.waiting.mark == entry.mark then
-    group.running, group.waiting = {id = id, merged = group.waiting.merged}, nil
-  elseif not (group.running and group.running.mark == entry.mark) then
-    return false
-  end
-  group.running.retries = tonumber(retries) or 0
-  noteWhere(entry.call, group, {book = book, tag = tag})
-  return true
-end
-local function noteLeftWorker(name, book, tag)
-  local group = groupOf(name)
-  local survivor = group and group.running
-  if survivor and survivor.book == book and survivor.tag == tag then noteWhere(name, group, {awayUntil = now + AWAY_MS}) end
-end
-local function leaveGroup(entry)
-  local group = groupOf(entry.call)
-  if not group then return end
-  local waiting, survivor = group.waiting, group.running
-  if waiting and waiting.mark == entry.mark then
-    group.waiting = nil
-    replaceSurvivor(group, waiting)
-  elseif survivor and survivor.mark == entry.mark then
-    loseRunning(group)
-  else
-    if waiting then call('ZREM', setOf(waiting), entry.mark) end
-    if survivor then call('ZREM', setOf(survivor), entry.mark) end
-  end
-  settleGroup(entry.call, group)
-end
-local function endTimers(mostTimers, whereabouts)
-  for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
-    local group = groupOf(name) or {}
-    if group.running and group.running.awayUntil then
-      local forMs = whereabouts(group.running.id)
-      if forMs then group.running.awayUntil = now + forMs else loseRunning(group) end
-    end
-    settleGroup(name, group)
-  end
-end
-local function addEnded(set, outcome)
-  call('HSET', outcomes, set.merged, outcome)
-  call('RPUSH', ended, set.merged)
-end
-local function withoutExpiry(text)
-  local changed = withField(text, 'expires', 'null')
-  return changed and withoutExpiry(changed) or text
-end
-local function nextMerged()
-  while true do
-    local number = call('LINDEX', ended, '0')
-    if not number then return end
-    local set = setOf({merged = number})
-    local mark, arrival = firstIn(set)
-    local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
-    if entry then
-      local outcome, text = call('HGET', outcomes, number) or '', entry.text
-      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'arpeggio_merged', outcome) end
-      return entry, text, function()
-        call('ZREM', set, mark)
-        forget(entry)
-      end
-    elseif mark then
-      call('ZREM', set, mark)
-    else
-      call('LPOP', ended)
-      call('HDEL', outcomes, number)
-    end
-  end
-end
-function lines.endSurvivor(name, id, outcome)
-  local group = groupOf(name)
-  if not (group and group.running and group.running.id == id) then return false end
-  local isAwaited = call('EXISTS', setOf(group.running)) == 1
-  if isAwaited and outcome == nil then return true end
-  call('HDEL', texts, '')
-  if isAwaited and outcome then
-    addEnded(group.running, outcome)
-    group.running = nil
-  else
-    loseRunning(group)
-  end
-  settleGroup(name, group)
-  return false
-end
-local PORTION, PORTION_BYTES = 200, 256 * 1024
-local sorting, schedule
-local function openSchedule()
-local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
-local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
-local time = redis.call('TIME')
-local now = time[1] * 1000 + time[2] / 1000
-local function whole(number) return string.format('%.0f', math.ceil(number)) end
-local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
-local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
-local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
-local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
-local function noteFirst(queue)
-  local _, due, lent = keysOf(queue)
-  local first = firstOf(due)
-  if first < math.huge and isOff(queue) then first = 0 end
-  first = math.min(first, firstOf(lent))
-  if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
-end
-local function named(start)
-  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, 200)
-end
-local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
-local function read(queue, mark)
-  local entry = redis.call('HGET', (keysOf(queue)), mark)
-  if not entry then return end
-  local at = string.find(entry, '\n', 1, true)
-  local head = cjson.decode(string.sub(entry, 1, at - 1))
-  return string.sub(entry, at + 1), head[1], head[2]
-end
-local function remove(queue, mark, name)
-  local entries, due, lent = keysOf(queue)
-  if name then redis.call('ZREM', names, name) end
-  redis.call('HDEL', entries, mark)
-  return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
-end
-local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
-local function markFor(queue, start)
-  for _, name in ipairs(named(start)) do
-    local mark, home = placeIn(name)
-    if home == queue then return mark end
-  end
-  local mark = start
-  repeat mark = string.sub(redis.sha1hex(mark), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
-  return mark
-end
-local function put(queue, list, start, delayMs, text)
-  local entries, due, lent = keysOf(queue)
-  local mark = markFor(queue, start)
-  local name = start .. '\n' .. mark .. '\n' .. queue
-  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
-  redis.call('ZADD', names, 0, name)
-  redis.call('ZADD', due, whole(now + delayMs), mark)
-  redis.call('ZREM', lent, mark)
-  noteFirst(queue)
-end
-local function giveStartBack(queue)
-  local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
-  local key = rules .. ':next:' .. queue
-  if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
-end
-local function isRevoked(id)
-  return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
-end
-  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
-end
-local function isScheduled(message, list)
-  local eta = message.id and etaOf(message.headers)
-  if not eta or eta <= now then return false end
-  schedule = schedule or openSchedule()
-  if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
-  local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
-  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
-  return true
-end
-function lines.admit(text, from)
-  sorting = sorting or cjson.decode(sortingText)
-  local message = readMessage(text)
-  local key = keyOf(message, sorting.key)
-  local unique = message.id and sorting.unique[message.task or false]
-  local name = unique and callOf(message, key, unique.key) or nil
-  local group = groupOf(name)
-  local isSurvivor = isSurvivorBack(group, message)
-  if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
-    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
-    return false
-  end
-  local before, tag = scoreIfBack(message.attempt)
-  local hasYielded, isRequeued = false, false
-  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
-  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
-  local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
-  keep(entry, message.id or '?')
-  if type(message.headers['arpeggio_merged']) == 'string' then
-    local set = {merged = digits(nextNumber())}
-    call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
-    addEnded(set, '')
-  elseif name and not isSurvivor then
-    admitCall(group, entry, unique, message.isRetry)
-  else
-    lineUp(key, entry.mark, entry.score, before and not hasYielded)
-    if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
-  end
-  return before ~= nil
-end
-local function sortList(list, from, length)
-  local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
-  while left > 0 and bytes > 0 do
-    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
-    while count < #part and bytes > 0 do
-      local text = part[#part - count]
-      isBack = lines.admit(text, from)
-      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
-    end
-    call('LTRIM', list, 0, -count - 1)
-    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
-  end
-  return length, length > 0 and isBack
-end
-local function remove(entry)
-  leaveLine(entry.key, entry.mark)
-  leaveGroup(entry)
-  forget(entry)
-  unseatIfEmpty(entry.key)
-end
-function lines.remove(mark)
-  local entry = entryOf(mark)
-  if entry then remove(entry) end
-  return entry and entry.text
-end
-local function returnSome()
-  local bytes = PORTION_BYTES
-  for _ = 1, PORTION do
-    local entry, text, removeMerged = nextMerged()
-    local mark = not entry and call('ZRANGE', order, '-1', '-1')[1]
-    entry = entry or mark and entryOf(mark)
-    if not entry or bytes <= 0 then break end
-    call('RPUSH', prefix .. queue .. entry.ending, text or entry.text)
-    if removeMerged then removeMerged() else remove(entry) end
-    bytes = bytes - #entry.text
-  end
-  ring(prefix .. 'arp:bell:' .. queue)
-end
-local function removeAll()
-  nextMerged()
-  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
-  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
-  call('SREM', prefix .. 'arp:lined', queue)
-  lines.isRemoved = true
-end
-function lines.follow()
-  local wanted = sortingText and redis.sha1hex(sortingText)
-  if state.sorting ~= wanted then
-    call('HDEL', texts, '')
-    state.sorting = ''
-    if call('EXISTS', texts) == 1 then returnSome() end
-    if call('EXISTS', texts) == 1 then return false end
-    if not wanted then return removeAll() end
-    call('SADD', prefix .. 'arp:lined', queue)
-    state.sorting = wanted
-  end
-  return true
-end
-function lines.tend(endings, worker)
-  lines.worker, lines.unsorted, lines.isOpen = worker, 0, lines.follow()
-  local keys = {}
-  for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
-  local unseen = call('EXISTS', unpack(keys))
-  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
-  local isSorting = lines.isOpen
-  for at, ending in ipairs(endings) do
-    local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
-    if length ~= 0 then unseen = unseen - 1 end
-    if type(length) == 'number' and length > 0 then
-      local mayBeBack = false
-      if isSorting then length, mayBeBack = sortList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
-      if mayBeBack then lines.isOpen = false end
-      lines.unsorted = lines.unsorted + length
-    end
-  end
-  lines.hasWorkLeft = not lines.isRemoved and (lines.unsorted > 0 or not lines.isOpen)
-  if not lines.isOpen then return end
-  freePlaces(noteLeftWorker)
-  seatDue(PORTION)
-  endTimers(PORTION, function(id)
-    schedule = schedule or openSchedule()
-    return schedule.named(cjson.encode(id))[1] and SCHEDULED_MS or lines.unsorted > 0 and AWAY_MS
-  end)
-end
-local MERGED_FIRST_MS = 1000
-local WAITING_MS, EMPTY_MS = 250, 1000
-local MOST_PASSED = 100
-local COUNTED_KEYS = 100
-local passed, passedCount, refusesMerged = {}, 0, false
-local passedWithoutKey = 0
-local function takeMerged(mayRun)
-  local entry, text, removeMerged
-  if not refusesMerged then entry, text, removeMerged = nextMerged() end
-  refusesMerged = not (entry and mayRun(text))
-  if refusesMerged then
-    state.mergedSince = 0
-    return
-  end
-  if now - state.mergedSince > 2 * MERGED_FIRST_MS then state.mergedSince = now end
-  removeMerged()
-  return text
-end
-local function takeTurn(book, tag, mayRun)
-  while passedCount < MOST_PASSED do
-    local set, key, seatScore = nextSeat()
-    if not set then return end
-    call('ZREM', set, key)
-    local at = key == NO_KEY and passedWithoutKey or 0
-    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
-    local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
-    if entry and mayRun(entry.text) then
-      local isDue, roundEnd = isInRound(seatScore)
-      if not isDue then state[roundEnd] = state.number end
-      entry.score = tonumber(firstTwo[2])
-      leaveLine(key, entry.mark)
-      forget(entry)
-      noteStart(entry, lines.worker, tag)
-      if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
-      local isSurvivor = entry.call and noteTaken(entry, book, tag)
-      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
-    end
-    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
-    if entry and key == NO_KEY and firstTwo[3] then
-      passedWithoutKey = at + 1
-      seat(turns, key, tonumber(firstTwo[4]))
-    end
-    passedCount = passedCount + 1
-  end
-end
-function lines.take(book, tag, mayStart, mayRun)
-  if not lines.isOpen or lines.isPaused then return end
-  local mergedMs = now - state.mergedSince
-  local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
-  local text, key
-  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
-  text = text or takeMerged(mayRun)
-  if text or not mayStart then return text, key end
-  return takeTurn(book, tag, mayRun)
-end
-function lines.finish()
-  for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
-  passed = {}
-end
-function lines.nextRank()
-  if not lines.isOpen then return end
-  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
-  local _, _, score = nextSeat()
-  return score and rankOf(score)
-end
-function lines.nextText()
-  local _, key = nextSeat()
-  local mark = key and firstIn(lineOf(key))
-  local entry = mark and entryOf(mark)
-  return entry and entry.text
-end
-function lines.hasMerged() return lines.isOpen and not lines.isPaused and nextMerged() ~= nil end
-function lines.hasTurns() return lines.isOpen and call('EXISTS', newcomers, turns) > 0 end
-function lines.nextInMs()
-  local _, rateAt = firstIn(later)
-  local _, timerAt = firstIn(timers)
-  return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
-end
-function lines.againMs()
-  if lines.hasWorkLeft then return 0 end
-  return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, lines.nextInMs()))
-end
-local function startsOfKey(key, withinMs)
-  local byRate = every > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / every) + 1 or math.huge
-  return math.max(0, math.min(call('ZCARD', lineOf(key)), freePlacesOf(key), byRate))
-end
-function lines.startsWithin(withinMs)
-  local starts = nextMerged() and 1 or 0
-  if most == 0 and every == 0 then return starts + state.lined end
-  local ofKeys = startsOfKey(NO_KEY, withinMs)
-  for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
-    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, COUNTED_KEYS), 0
-    for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
-    if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
-  end
-  return starts + math.min(ofKeys, state.lined)
-end
-  function lines.count() return call('HLEN', texts) end
-  function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
-  function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
-  lines.parkerKey = base .. 'parker'
-  function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
-  lines.state, lines.entryOf = state, entryOf
-  function lines.close()
-    local changes = {}
-    for at, name in ipairs(fields) do
-      if state[name] ~= stored[at] then
-        changes[#changes + 1] = name
-        changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
-        stored[at] = state[name]
-      end
-    end
-    if #changes > 0 and not lines.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
-  end
-  return lines
-end
-local prefix, header, id, how, outcome = unpack(ARGV)
+END_UNIQUE_LUA = r"""""" + _OPEN_LINES_LUA + r"""local prefix, header, id, how, outcome = unpack(ARGV)
 local name, queue = string.match(header, '^(%x+) (.+)')
 if not name then return 'Done' end
 local base = prefix .. 'arp:lines:' .. queue .. '$'

@@ -40,7 +40,7 @@ import { logKeys } from '#io/logs/kept-logs.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { joinCountsKey } from '#io/values/redis/redis-join-books.ts';
 import { leftValuesKey, valueRunsKey, volumeTroubleKey, volumeTroubleMs } from '#io/values/redis/value-books.ts';
-import { luaOfLauncher } from './lua-scripts.ts';
+import { luaOfLauncher, openLinesLua } from './lua-scripts.ts';
 
 export const launcherValuesPath = 'python/arpeggio_launcher/shared_with_operator.py';
 
@@ -200,7 +200,10 @@ export function buildLauncherValues(): string {
     [`# ${title}`, ...Object.entries(values).map(([name, value]) => `${name} = ${pythonOf(value)}`)].join('\n'),
   );
   const head = '"""Made by npm run generate from scripts/generated/launcher-values.ts; do not edit."""';
-  return `${[head, ...texts].join('\n\n')}\n`;
+  // Every pod has the launcher in its command, and this part is too long for compression to find its copies.
+  const part = openLinesLua();
+  const rest = texts.map((text) => text.replaceAll(part, '""" + _OPEN_LINES_LUA + r"""'));
+  return `${[head, `_OPEN_LINES_LUA = ${pythonOf(part)}`, ...rest].join('\n\n')}\n`;
 }
 
 function pythonOf(value: unknown, indent = ''): string {

@@ -102,3 +102,8 @@ export function luaOfLauncher(): Readonly<Record<string, string>> {
   ]);
   return Object.fromEntries(entries) as Record<string, string>;
 }
+
+/** The part that several scripts of the launcher include. */
+export function openLinesLua(): string {
+  return scriptIn(join(ROOT, 'io/brokers/key-lines/open-lines.lua'));
+}
