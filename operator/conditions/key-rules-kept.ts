@@ -1,6 +1,5 @@
 import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
-import type { LinesDepth } from '#io/brokers/broker-depths.ts';
 
 /** So many messages without the key are hardly an exception. */
 const MANY_KEYLESS = 20;
@@ -10,13 +9,16 @@ export interface KeyRulesTrouble {
   readonly message: string;
 }
 
+interface KeyRulesFacts {
+  /** Whether a WorkerPool serves the queue. */
+  readonly isServed: boolean;
+  readonly lines: { readonly parked: number; readonly keyless?: number } | undefined;
+}
+
 /** Why `perKey` or `unique` of a queue does not do what it says. */
 export function findKeyRulesTrouble(
   { perKey, unique = [] }: KeyedSpec,
-  {
-    isServed,
-    lines,
-  }: { readonly isServed: boolean; readonly lines: Pick<LinesDepth, 'parked' | 'keyless'> | undefined },
+  { isServed, lines }: KeyRulesFacts,
 ): KeyRulesTrouble | undefined {
   if (perKey === undefined && unique.length === 0) return undefined;
   const { parked = 0, keyless = 0 } = lines ?? {};

@@ -106,6 +106,7 @@ describe.concurrent('a queue with rules by key', () => {
       return chain(task, task);
     };
     const loud = await Promise.all(times(80, runOf('loud', 'many')).map((canvas) => site.send(canvas)));
+    await untilQueue('small', { parked: 79, held: 0 });
     lab.open('single');
     const quiet = await site.send(runOf('quiet', 'single'));
     await soon(async () => expect(await site.resultOf(quiet)).toMatchObject({ status: 'SUCCESS' }));
