@@ -10,12 +10,14 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import type { QueueWish } from '#io/brokers/operator-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
+import { callOf } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
 import { ParkMessages } from '#io/brokers/rabbitmq/parking/park-messages.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
+import { openTcpSwitch } from '../support/tcp-switch.ts';
 
 const [redis, rabbit] = [redisOfFile(), rabbitOfFile()];
 const ends: (() => Promise<unknown>)[] = [];
@@ -42,7 +44,8 @@ async function lab(rules: Partial<KeyRules> = {}, wish: Omit<QueueWish, 'queue'>
   labs += 1;
   const [queue, prefix, client, transport] = [`q${labs}`, `lab${labs}:`, redis.client(), connect()];
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
-  const broker = operatorBrokerOnRabbit({ transport: connect(address), books, client, prefix, settleMs: 0 });
+  const ofOperator = connect(address);
+  const broker = operatorBrokerOnRabbit({ transport: ofOperator, books, client, prefix, settleMs: 0 });
   ends.push(() => broker.close());
   const byKey = { key: ['kwargs', 'tenant'], unique: {}, parkedBytes: 1e9, ...rules };
   const setRule = (isSet: boolean) => broker.setRules(new Map([[queue, isSet ? { byKey } : undefined]]));
@@ -79,7 +82,10 @@ async function lab(rules: Partial<KeyRules> = {}, wish: Omit<QueueWish, 'queue'>
     await messages.parkAll(tap, {});
     await tap.close();
   };
-  const [keys, operator] = [new BrokerKeys(prefix), { broker, read, tendUntil, setRule, parkUnacknowledged }];
+  const [keys, operator] = [
+    new BrokerKeys(prefix),
+    { broker, ofOperator, read, tendUntil, setRule, parkUnacknowledged },
+  ];
   return { ...operator, queue, client, keys, transport, textOf, publish, send, worker };
 }
 
@@ -161,8 +167,6 @@ describe.concurrent.each(['classic', 'quorum'] as const)('a %s queue with rules 
         await broker.tendLines(queue);
         expect((await read()).linedQueues).toEqual(new Set());
       });
-    // A parker that has not heard of it yet would give some back.
-    await until(async () => expect((await transport.count([queue])).get(queue)?.listeners).toBe(0));
     await returnAll();
     await one.handBack(held);
     expect((await read()).linedQueues).toEqual(new Set([queue]));
@@ -198,6 +202,41 @@ describe.concurrent('parking', () => {
     await until(async () => expect(await broker.withdraw(queue, new Set(['z1']))).toEqual(new Set(['z1'])));
     await tendUntil({ parked: 1 });
     expect(await broker.contentsOf(queue).waiting.countScheduled()).toBe(1);
+  });
+
+  test('drops a copy that comes long after an acknowledgement that RabbitMQ never got', async () => {
+    const line = await openTcpSwitch(rabbit.address.port);
+    ends.push(() => Promise.resolve().then(line.close));
+    const through = { ...rabbit.address, port: line.port };
+    const { broker, ofOperator, queue, client, keys, send, textOf, tendUntil, worker } = await lab({}, {}, through);
+    const [one, taps, open] = [await worker(), [] as object[], ofOperator.tap.bind(ofOperator)];
+    ofOperator.tap = (...about) => {
+      const tap = open(...about);
+      taps.push(tap);
+      return tap;
+    };
+    await send('z1');
+    await tendUntil({ parked: 1 });
+    for (const tap of taps) Object.assign(tap, { release: () => undefined });
+    await send('a1');
+    await tendUntil({ parked: 2 });
+    await finish(one, await claimAll(one, 2));
+    // The time passes in which the call is known to have been parked, and to be over.
+    const { call } = callOf(textOf('a1'), '');
+    await until(async () => {
+      await broker.tendLines(queue);
+      expect(await client.ttl(keys.parked(call))).toBeLessThan(60);
+      expect((await client.get(keys.call(call))) ?? '').not.toMatch(/^Held/);
+    });
+    await client.del(keys.parked(call), keys.call(call));
+    line.pointAt(rabbit.address.port);
+    await until(async () => {
+      await broker.tendLines(queue).catch(() => undefined);
+      expect(await client.ttl(keys.parked(call))).toBeGreaterThan(60);
+    });
+    await send('b1');
+    await tendUntil({ parked: 1, unsorted: 0 });
+    expect(idsOf(await claimAll(one, 1))).toBe('b1');
   });
 
   test('keeps the death that a message of RabbitMQ cannot tell', async () => {

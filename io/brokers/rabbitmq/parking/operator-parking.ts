@@ -28,13 +28,18 @@ export class OperatorParking {
 
   /** See `OperatorBroker.tendLines`. */
   async tend(queue: string): ReturnType<OperatorBroker['tendLines']> {
-    const reading = await this.#options.books.tendLines(queue);
+    const { books } = this.#options;
     const sent = await unparkSome(this.#options, queue);
-    if (sent !== 'Lined') return { hasWorkLeft: reading.hasWorkLeft || sent > 0 };
-    this.#keepParking(queue);
-    const failure = this.#parkers.get(queue)?.parker.failure;
-    if (failure !== undefined) throw failure;
-    return reading;
+    if (sent === 'Lined') {
+      this.#keepParking(queue);
+      const [reading, failure] = [await books.tendLines(queue), this.#parkers.get(queue)?.parker.failure];
+      if (failure !== undefined) throw failure;
+      return reading;
+    }
+    // Nothing is sent while there are lines. By then the parker must be gone, or it would get these messages.
+    await this.#parkers.get(queue)?.parker.close();
+    if (sent > 0 || (await books.tendLines(queue)).hasWorkLeft) return { hasWorkLeft: true };
+    return { hasWorkLeft: (await unparkSome(this.#options, queue)) !== 0 };
   }
 
   /** The counts of RabbitMQ as they would be without the parker. */
