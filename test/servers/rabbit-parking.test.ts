@@ -239,6 +239,18 @@ describe.concurrent('parking', () => {
     expect(idsOf(await claimAll(one, 1))).toBe('b1');
   });
 
+  test('begins for a worker that waits for messages when the rules come', async () => {
+    const { send, setRule, worker } = await lab({ maxInFlight: 1 });
+    await setRule(false);
+    const one = await worker();
+    await one.claim(1);
+    const woken = one.awaitWork(new AbortController().signal);
+    await setRule(true);
+    await send('a1 a2 b1');
+    await woken;
+    expect(idsOf(await claimAll(one, 2))).toMatch(/^a\d b1$/);
+  });
+
   test('keeps the death that a message of RabbitMQ cannot tell', async () => {
     const { client, keys, publish, textOf, tendUntil, worker } = await lab();
     await client.rpush(keys.lost('a1.0'), `{"${deathsHeader}":[0,2]}`);
