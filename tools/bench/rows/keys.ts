@@ -108,13 +108,14 @@ function backlogFigures(options: BenchOptions): readonly Figure[] {
 async function ourSpeeds(bench: Bench): Promise<Values> {
   const { plain, distinct, repeated } = casesOf(bench.options);
   const unique = [{ task: 'noop' }];
-  const ofThreads = await timedWith(bench, {}, plain, 'noop_in_thread');
   const ofPlain = await timedWith(bench, {}, plain);
   const ofTurns = await timedWith(bench, { perKey: { key } }, plain);
-  const ofTurnsInThreads = await timedWith(bench, { perKey: { key } }, plain, 'noop_in_thread');
   const ofMutex = await timedWith(bench, { perKey: { key, maxInFlight: 1 } }, plain);
   const ofDistinct = await timedWith(bench, { unique }, distinct);
   const ofRepeated = await timedWith(bench, { unique }, repeated);
+  // Last, because threads that are still starting would slow the next case down.
+  const ofThreads = await timedWith(bench, {}, plain, 'noop_in_thread');
+  const ofTurnsInThreads = await timedWith(bench, { perKey: { key } }, plain, 'noop_in_thread');
   const usual = ran(plain, ofPlain);
   return {
     plain: usual,
