@@ -1,6 +1,877 @@
 """Made by npm run generate from scripts/generated/launcher-values.ts; do not edit."""
 
-_OPEN_LINES_LUA = r"""
+# The launcher and its pod
+OLDEST_CELERY = "5.2"
+NEWEST_CELERY = "5.7"
+UNFIT_EXIT_CODE = 78
+ROUTE_ATTRIBUTE = "arpeggio_route"
+DESCRIBE_OPTION = "--describe"
+DESCRIPTION_BEGUN = "arpeggio: importing the app"
+DESCRIPTION_MARK = "arpeggio: the app is "
+
+# The verdicts on the settings of an app (core/celery/settings/app-settings.ts)
+KNOWN_SETTINGS = ["broker_url","broker_read_url","broker_write_url","broker_host","broker_port","broker_user","broker_password","broker_vhost","broker_transport","broker_use_ssl","result_backend","redis_host","redis_port","redis_db","redis_username","redis_password","redis_backend_use_ssl","result_backend_always_retry","redis_socket_timeout","broker_connection_retry_on_startup","broker_connection_max_retries","broker_heartbeat","control_queue_exclusive","control_queue_durable","task_acks_late","task_publish_retry_policy","worker_concurrency","worker_autoscaler","worker_pool","worker_prefetch_multiplier","worker_enable_prefetch_count_reduction","worker_eta_task_limit","worker_cancel_long_running_tasks_on_connection_loss","worker_soft_shutdown_timeout","worker_enable_soft_shutdown_on_idle","beat_schedule_filename","task_acks_on_failure_or_timeout","task_acks_on_failure","task_acks_on_timeout","task_reject_on_worker_lost","task_default_rate_limit","worker_disable_rate_limits","accept_content","result_serializer","security_key","security_key_password","security_certificate","security_cert_store","security_digest","task_ignore_result","result_expires","result_failure_expires","worker_enable_remote_control","control_exchange","worker_max_tasks_per_child","worker_max_memory_per_child","worker_direct","worker_state_db","beat_scheduler","cache_backend","cache_backend_options","result_exchange","result_exchange_type","result_persistent","database_url","database_engine_options","database_engine_callback","database_short_lived_sessions","database_table_schemas","database_table_names","database_create_tables_at_setup","arangodb_backend_settings","couchbase_backend_settings","mongodb_backend_settings","dynamodb_endpoint_url","azureblockblob_container_name","azureblockblob_base_path","azureblockblob_retry_initial_backoff_sec","azureblockblob_retry_increment_base","azureblockblob_retry_max_attempts","azureblockblob_connection_timeout","azureblockblob_read_timeout","cassandra_servers","cassandra_port","cassandra_keyspace","cassandra_table","cassandra_entry_ttl","cassandra_read_consistency","cassandra_write_consistency","cassandra_auth_provider","cassandra_auth_kwargs","cassandra_options","cassandra_bundle_path","cassandra_secure_bundle_path","cosmosdbsql_database_name","cosmosdbsql_collection_name","cosmosdbsql_consistency_level","cosmosdbsql_max_retry_attempts","cosmosdbsql_max_retry_wait_time","elasticsearch_retry_on_timeout","elasticsearch_max_retries","elasticsearch_timeout","elasticsearch_save_meta_as_text","gcs_bucket","gcs_project","gcs_base_path","gcs_ttl","gcs_threadpool_maxsize","firestore_project","s3_access_key_id","s3_secret_access_key","s3_bucket","s3_base_path","s3_endpoint_url","s3_region","enable_utc","timezone","imports","include","override_backends","beat_schedule","beat_max_loop_interval","beat_sync_every","beat_cron_starting_deadline","beat_enable_remote_control","beat_remote_control_max_tick_age","broker_transport_options","broker_connection_timeout","broker_connection_retry","broker_channel_error_retry","broker_failover_strategy","broker_heartbeat_checkrate","broker_login_method","broker_native_delayed_delivery_queue_type","broker_pool_limit","broker_pool_acquire_timeout","control_queue_ttl","control_queue_expires","event_exchange","event_serializer","event_queue_prefix","event_queue_ttl","event_queue_expires","event_queue_exclusive","event_queue_durable","redis_max_connections","redis_socket_connect_timeout","redis_retry_on_timeout","redis_socket_keepalive","redis_client_name","redis_backend_health_check_interval","redis_backend_credential_provider","result_accept_content","result_cache_max","result_compression","result_extended","result_chord_expires","result_chord_retry_interval","result_chord_join_timeout","result_backend_transport_options","result_backend_thread_safe","result_backend_max_retries","result_backend_base_sleep_between_retries_ms","result_backend_max_sleep_between_retries_ms","task_queues","task_routes","task_default_queue","task_default_queue_type","task_default_exchange","task_default_exchange_type","task_default_routing_key","task_default_delivery_mode","task_default_priority","task_queue_max_priority","task_inherit_parent_priority","task_create_missing_queues","task_create_missing_queue_type","task_create_missing_queue_exchange_type","task_protocol","task_serializer","task_compression","task_publish_retry","task_send_sent_event","task_annotations","task_time_limit","task_soft_time_limit","task_track_started","task_retry_on_worker_lost","task_store_errors_even_if_ignored","task_allow_error_cb_on_chord_header","task_remote_tracebacks","task_repr_maxlevels","task_always_eager","task_eager_propagates","task_store_eager_result","worker_pool_start_method","worker_pool_putlocks","worker_pool_restarts","worker_proc_alive_timeout","worker_lost_wait","worker_disable_prefetch","worker_deduplicate_successful_tasks","worker_detect_quorum_queues","worker_send_task_events","worker_agent","worker_consumer","worker_timer","worker_timer_precision","worker_hijack_root_logger","worker_log_color","worker_log_format","worker_log_datefmt","worker_task_log_format","worker_task_log_datefmt","worker_redirect_stdouts","worker_redirect_stdouts_level","broker_transport_options.visibility_timeout","broker_transport_options.ack_emulation","broker_transport_options.unacked_key","broker_transport_options.unacked_index_key","broker_transport_options.unacked_mutex_key","broker_transport_options.global_keyprefix","broker_transport_options.sep","broker_transport_options.priority_steps","broker_transport_options.master_name","broker_transport_options.sentinel_kwargs","broker_transport_options.socket_timeout","broker_transport_options.fanout_prefix","broker_transport_options.confirm_publish","broker_transport_options.polling_interval","broker_transport_options.unacked_mutex_expire","broker_transport_options.unacked_restore_limit","broker_transport_options.unacked_restore_interval","broker_transport_options.unacked_restore_throttle","broker_transport_options.queue_order_strategy","broker_transport_options.fanout_patterns","broker_transport_options.body_encoding","broker_transport_options.deadletter_queue","broker_transport_options.client_name","broker_transport_options.max_connections","broker_transport_options.health_check_interval","broker_transport_options.retry_on_timeout","broker_transport_options.socket_connect_timeout","broker_transport_options.socket_keepalive","broker_transport_options.socket_keepalive_options","broker_transport_options.min_other_sentinels","broker_transport_options.max_retries","broker_transport_options.interval_start","broker_transport_options.interval_step","broker_transport_options.interval_max","broker_transport_options.connect_retries_timeout","broker_transport_options.errback","broker_transport_options.callback","broker_transport_options.client_properties","broker_transport_options.confirm_timeout","broker_transport_options.read_timeout","broker_transport_options.write_timeout","broker_transport_options.socket_settings","broker_transport_options.channel_max","broker_transport_options.frame_max","broker_transport_options.locale","result_backend_transport_options.global_keyprefix","result_backend_transport_options.master_name","result_backend_transport_options.sentinel_kwargs","result_backend_transport_options.retry_policy","result_backend_transport_options.result_chord_ordered","result_backend_transport_options.additional_connection_errors","result_backend_transport_options.min_other_sentinels","result_backend_transport_options.visibility_timeout"]
+REPLACED_SETTINGS = {
+    "broker_url": "broker of the connection",
+    "broker_read_url": "broker of the connection",
+    "broker_write_url": "broker of the connection",
+    "broker_host": "broker of the connection",
+    "broker_port": "broker of the connection",
+    "broker_user": "broker of the connection",
+    "broker_password": "broker of the connection",
+    "broker_vhost": "broker of the connection",
+    "broker_transport": "broker of the connection",
+    "broker_use_ssl": "the scheme and ca.crt of the connection",
+    "result_backend": "results of the connection",
+    "redis_host": "results of the connection",
+    "redis_port": "results of the connection",
+    "redis_db": "results of the connection",
+    "redis_username": "results of the connection",
+    "redis_password": "results of the connection",
+    "redis_backend_use_ssl": "the scheme and ca.crt of the connection",
+    "result_backend_always_retry": "True",
+    "redis_socket_timeout": "15 seconds",
+    "broker_connection_retry_on_startup": "retries without end",
+    "broker_connection_max_retries": "retries without end",
+    "broker_heartbeat": "30 seconds",
+    "control_queue_exclusive": "an exclusive, transient queue",
+    "control_queue_durable": "an exclusive, transient queue",
+    "task_acks_late": "spec.acks",
+    "task_publish_retry_policy": "retries until the broker is back",
+    "worker_concurrency": "spec.concurrency",
+    "worker_autoscaler": "spec.autoscaling",
+    "worker_pool": "celery.pool",
+    "worker_prefetch_multiplier": "spec.prefetch",
+    "worker_enable_prefetch_count_reduction": "False",
+    "worker_eta_task_limit": "None",
+    "worker_cancel_long_running_tasks_on_connection_loss": "False",
+    "worker_soft_shutdown_timeout": "spec.drainTimeout",
+    "worker_enable_soft_shutdown_on_idle": "spec.drainTimeout",
+    "beat_schedule_filename": "a record in Redis",
+    "broker_transport_options.visibility_timeout": "ten years",
+    "broker_transport_options.ack_emulation": "a record of messages for each pod",
+    "broker_transport_options.unacked_key": "a record of messages for each pod",
+    "broker_transport_options.unacked_index_key": "a record of messages for each pod",
+    "broker_transport_options.unacked_mutex_key": "a record of messages for each pod",
+    "broker_transport_options.global_keyprefix": "keyPrefix of the connection",
+    "broker_transport_options.sep": "prioritySeparator and prioritySteps of the connection",
+    "broker_transport_options.priority_steps": "prioritySeparator and prioritySteps of the connection",
+    "broker_transport_options.master_name": "the Sentinels of the connection",
+    "broker_transport_options.sentinel_kwargs": "the Sentinels of the connection",
+    "broker_transport_options.socket_timeout": "15 seconds",
+    "broker_transport_options.fanout_prefix": "the number of the database",
+    "broker_transport_options.confirm_publish": "True",
+    "result_backend_transport_options.global_keyprefix": "resultKeyPrefix of the connection",
+    "result_backend_transport_options.master_name": "the Sentinels of the connection",
+    "result_backend_transport_options.sentinel_kwargs": "the Sentinels of the connection",
+}
+
+# Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.
+RABBITMQ_BOOKS_PREFIX = "arp:amqp:{vhost}:"
+BOOKS_KEY = "arp:books"
+BOOK_MESSAGES_KEY = "unacked:"
+BOOK_INDEX_KEY = "unacked_index:"
+REPORTED_MEMBER = "arp:reported"
+STARTS_KEY = "arp:i:"
+LIVES_KEY = "arp:lives:"
+CAUSE_FIELD = "cause:"
+LEASE_KEY = "arp:w:"
+REST_KEY = "arp:rest:"
+VOID_KEY = "arp:void:"
+BELL_KEY = "arp:bell:"
+EARLY_TAGS_KEY = "arp:early:"
+TAG_START = "arp:"
+WITHDRAWN_KEY = "arp:marked"
+DEATHS_KEY = "arp:deaths"
+DEAD_LETTERS_KEY = "arp:dead:"
+BEAT_KEY = "arp:beat:"
+SEND_AGAIN_KEY = "arp:back"
+QUEUE_RULES_KEY = "arp:traffic"
+KEPT_FAILURES_KEY = "arp:traffic:failed"
+PRIORITY_SEPARATOR = "\u0006\u0016"
+PRIORITY_STEPS = [0,3,6,9]
+
+# Limits
+LEASE_MS = 10000
+MOST_DEATHS = 3
+KEPT_STARTS = 100
+CAUSE_WAIT_MS = 5000
+UNKNOWN_CAUSE = "cause unknown"
+MOST_DEAD_LETTERS = 10000
+LOCKED_OUT_SECONDS = 30
+MOST_VALUE_BYTES = 268435456
+
+# Headers of messages (core/celery/task-message.ts)
+KEY_HEADER = "arpeggio_key"
+STEP_ID_HEADER = "arpeggio_step_id"
+UNIQUE_HEADER = "arpeggio_unique"
+MERGED_HEADER = "arpeggio_merged"
+MOST_MERGED_RESULT_BYTES = 8388608
+COPY_RESULTS_HEADER = "arpeggio_copy_results"
+COPY_RESULTS_TASK = "celery.accumulate"
+COPY_FIELD = "arpeggio_copy"
+MOST_GIVEN_VALUE_BYTES = 16777216
+ERRBACK_HEADER = "arpeggio_errback"
+ON_LOST_HEADER = "arpeggio_on_lost"
+DELIVERIES_HEADER = "arpeggio_deliveries"
+DEATHS_HEADER = "arpeggio_deaths"
+LOST_WITH_HEADER = "arpeggio_lost_with"
+MOST_DEATHS_HEADER = "arpeggio_most_deaths"
+SUSPECT_HEADER = "arpeggio_suspect"
+NAME_WORKER_HEADER = "arpeggio_name_worker"
+SENT_AGAIN_HEADER = "arpeggio_sent_again"
+SENT_ANEW_HEADER = "arpeggio_sent_anew"
+BEAT_SENDING_HEADER = "arpeggio_beat_copy"
+TELLING_HEADERS = ["task","parent_id","replaced_task_nesting","eta"]
+
+# Large values (core/celery/large-value.ts). Their keys stand below the prefix of the results.
+VALUES_ABOVE_HEADER = "arpeggio_values_above"
+VALUES_IN_HEADER = "arpeggio_values_in"
+CACHE_FOLDER_START = "cache-"
+GIVEN_VALUES_HEADER = "arpeggio_given_values"
+GIVEN_VALUES_TASK = "arpeggio.with_large_values"
+GIVEN_LISTS_TASK = "arpeggio.with_large_lists"
+JOIN_HEADER = "arpeggio_join"
+JOIN_COUNTS_KEY = "arp:j:{run}"
+KEPT_RESULTS_KEY = "arp:r:{run}:o"
+VALUE_RANGE_KEY = "arpeggio.dev/kept"
+BINARY_HEADER = "arpeggio_binary"
+TENSOR_KEY = "$tensor"
+STREAM_HEADER = "arpeggio_stream"
+LIST_AHEAD_BYTES = 16777216
+VALUES_AT_ONCE = 8
+UNREAD_RESULTS = "an argument cannot be had"
+GONE_RESULTS = "results of its list are not in the Redis of the run"
+BINARY_NEEDS_STORE = "its step has binary, and the connection of this worker has no value store; add the key values to the Secret of the connection, or remove binary"
+VALUE_URL_KEY = "arpeggio.dev/value"
+VALUE_MARK_KEY = "arpeggio.dev/mark"
+VALUE_RUNS_KEY = "arp:values"
+LEFT_VALUES_KEY = "arp:values:left"
+VOLUME_TROUBLE_KEY = "arp:values:trouble"
+VOLUME_TROUBLE_MS = 90000
+VOLUME_PATH = "/etc/arpeggio/values"
+GONE_VALUE = "is not there any more: a person or a lifecycle rule deleted it; create the Workflow again"
+STORE_WAYS_OUT = {
+    "NoSuchBucket": "make the bucket, or name another one in the key values",
+    "AccessDenied": "let the account get, put, list and delete the objects below the prefix of the key values, and use the bucket's KMS key if it has one",
+    "InvalidAccessKeyId": "see to the key valuesAccessKey, and to the region or endpoint in the key values",
+    "SignatureDoesNotMatch": "see to the key valuesSecretKey",
+    "RequestTimeTooSkewed": "the clocks of this machine and of the store differ by more than 15 minutes",
+    "AuthorizationHeaderMalformed": "name the bucket's region in the key values, with ?region=",
+    "PermanentRedirect": "name the bucket's region in the key values, with ?region=",
+    "IllegalLocationConstraintException": "name the bucket's region in the key values, with ?region=",
+    "TemporaryRedirect": "a new bucket needs time; if this lasts, name the bucket's region in the key values, with ?region=",
+    "ExpiredToken": "the keys of the pod's identity have expired: see to the clock of its node",
+    "InvalidToken": "the pod's identity is not valid in this region: see to ?region= in the key values",
+    "InvalidObjectState": "the value was archived: let no lifecycle rule archive the objects below the prefix",
+    "AllAccessDisabled": "AWS has closed the account or the bucket; ask its support",
+    "AccountProblem": "AWS has closed the account or the bucket; ask its support",
+    "KMS": "enable the bucket's KMS key, and let the account use it",
+    "XMinioStorageFull": "it is full: enlarge it, or delete Workflows that have ended",
+    "XMinioAdminBucketQuotaExceeded": "it is full: enlarge it, or delete Workflows that have ended",
+    "QuotaExceeded": "it is full: enlarge it, or delete Workflows that have ended",
+}
+OTHER_WAYS_OUT = {
+    "ofStore": "it is overloaded or broken, or the network to it is slow",
+    "ofRequest": "see to the key values of the connection, and to the rights of its account",
+}
+PASSING_CODES = ["RequestTimeout","IncompleteBody","OperationAborted","TemporaryRedirect","KMS.ThrottlingException"]
+ISSUER_WAYS_OUT = {
+    "InvalidIdentityToken": "add the cluster's OIDC provider to IAM, with the audience of the pod's token",
+    "ExpiredTokenException": "the pod's token has expired: see to the clock and the kubelet of its node",
+    "RegionDisabledException": "activate STS for this region in the settings of the AWS account",
+    "IDPCommunicationError": "it does not reach the cluster's OIDC provider; this usually passes",
+    "Throttling": "it is overloaded or broken; this usually passes",
+    "busy": "it is overloaded or broken; this usually passes",
+    "other": "let the role trust the pod's service account",
+}
+AWS_DOMAINS = {
+    "cn-": "amazonaws.com.cn",
+    "eusc-": "amazonaws.eu",
+    "eu-isoe-": "cloud.adc-e.uk",
+    "us-iso-": "c2s.ic.gov",
+    "us-isob-": "sc2s.sgov.gov",
+    "us-isof-": "csp.hci.ic.gov",
+}
+USUAL_AWS_DOMAIN = "amazonaws.com"
+VOLUME_TROUBLES = {
+    "ENOSPC": {
+        "says": "is full: enlarge it, or delete Workflows that have ended",
+        "isRefusal": False,
+    },
+    "EDQUOT": {
+        "says": "is full: enlarge it, or delete Workflows that have ended",
+        "isRefusal": False,
+    },
+    "EACCES": {
+        "says": "may not be used by this worker: let the group 65532 write to its top folder",
+        "isRefusal": True,
+    },
+    "EPERM": {
+        "says": "may not be used by this worker: let the group 65532 write to its top folder",
+        "isRefusal": True,
+    },
+    "EROFS": {
+        "says": "is read-only: let workers write to it",
+        "isRefusal": True,
+    },
+    "ENOENT": {
+        "says": "is not mounted: only the pods of WorkerPools mount it",
+        "isRefusal": True,
+    },
+}
+
+# The record of attempts (core/attempts/attempt-note.ts). Its keys stand below the prefix of the results.
+RECORD_KEY = "arp:record"
+RECORD_BYTES_KEY = "arp:record:bytes"
+RESULT_KEY = "celery-task-meta-"
+REPLACES_HEADER = "arpeggio_replaces"
+NO_IDENTITY = "the key values has identity=pod, and this pod has no identity: give its service account a role, by IRSA or EKS Pod Identity, and restart it"
+RENEW_KEYS_BEFORE_MS = 300000
+FOLLOWS_HEADER = "arpeggio_follows"
+CLEARED_FIELD = "arpeggio_cleared"
+ADDED_FIELD = "arpeggio_added"
+OPEN_PARTS_KEY = "arp:parts:"
+PART_RAN_SUFFIX = r"""
+ran"""
+NOTE_KEPT_MS = {
+    "Begun": 15000,
+    "Returned": 15000,
+    "Raised": 15000,
+    "Retrying": 15000,
+    "Requeued": 15000,
+    "Unstored": 86400000,
+    "Ignored": 86400000,
+    "Rejected": 86400000,
+    "Broken": 86400000,
+    "Stopped": 86400000,
+    "Replaced": 604800000,
+}
+NOTE_BATCH_MS = 250
+TELL_BEGUN_AFTER_MS = 1000
+REPEAT_BEGUN_MS = 3000
+MOST_ERROR_CHARACTERS = 200
+ROLL_CALL_MS = 10000
+MOST_IN_ROLL_CALL = 2000
+MOST_TRACEBACK_CHARACTERS = 3000
+MOST_TRACEBACKS = 40
+MOST_TRACEBACKS_OF_KIND = 10
+MOST_NOTES_IN_BATCH = 500
+MOST_WAITING_NOTES = 20000
+WRITE_NOTES_LUA = r"""
+local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
+for at = 3, #KEYS do
+  local note, beganAtMs, keptMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
+  local before = redis.call('GET', KEYS[at]) or ''
+  if (tonumber(string.match(before, '"beganAtMs":(%d+)')) or 0) <= beganAtMs then
+    redis.call('SET', KEYS[at], note, 'PX', keptMs)
+    if note ~= before then redis.call('PUBLISH', KEYS[at], note) end
+  end
+end
+if batch == '' then return end
+if redis.call('LPUSH', record, batch) == 1 then redis.call('DEL', bytesKey) end
+local bytes = redis.call('INCRBY', bytesKey, #batch)
+while bytes > 4194304 do
+  local oldest = redis.call('RPOP', record)
+  if not oldest then break end
+  bytes = redis.call('DECRBY', bytesKey, #oldest)
+end
+redis.call('EXPIRE', record, 86400)
+redis.call('EXPIRE', bytesKey, 86400)
+"""
+
+# The logs of attempts (core/logs/kept-log.ts). Their keys stand below the prefix of the results.
+LOG_KEYS = ["arp:logs:{namespace}:texts","arp:logs:{namespace}:index","arp:logs:{namespace}:sizes","arp:logs:{namespace}:ages"]
+MOST_LOG_BYTES = 16384
+SAVE_RUNNING_LOGS_MS = 2000
+SEND_LOGS_MS = 250
+MOST_WAITING_LOGS = 500
+MOST_LOGS_IN_WRITE = 50
+
+# The scripts in .lua files (scripts/generated/lua-scripts.ts)
+TAKE_FROM_RABBIT_LUA = r"""
+local PAUSED_MS, FULL_MS = 1000, 250
+local CHECKED_PLACES = 200
+local RULES_KEPT_SECONDS = 7 * 86400
+local function countPlaces(places, most, time)
+  local count = redis.call('ZCARD', places)
+  if count < most then return count end
+  local checked = {}
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+    local book, tag = string.match(place, '^([^\n]*)\n(.*)')
+    if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
+      redis.call('ZREM', places, place)
+      count = count - 1
+    else
+      checked[#checked + 1] = time[1] .. '.' .. string.format('%06d', time[2])
+      checked[#checked + 1] = place
+    end
+  end
+  if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
+  return count
+end
+local function nextStart(key, queue, every, time)
+  local burst = math.max(1, math.floor(100 * 1000 / every))
+  local now = time[1] * 1000000 + time[2]
+  return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
+end
+local function startsOf(key, queue, time)
+  local rule = redis.call('HGET', key, queue)
+  if not rule then return math.huge, 0 end
+  local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  if (string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
+  local starts, waitMs = math.huge, 0
+  if most > 0 then
+    starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
+    if starts == 0 then return 0, FULL_MS end
+  end
+  if every > 0 then
+    local first, now = nextStart(key, queue, every, time)
+    starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
+    if starts == 0 then waitMs = math.min(math.ceil((first - now) / 1000), PAUSED_MS) end
+    if starts == 0 and every < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
+  end
+  return starts, waitMs
+end
+local function countTaken(key, queue, count)
+  redis.call('HINCRBY', key .. ':taken', queue, count)
+end
+local function noteStarts(key, queue, time, book, tags)
+  local rule = redis.call('HGET', key, queue)
+  if not rule or #tags == 0 then return end
+  local _, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  if most > 0 then
+    local places = key .. ':places:' .. queue
+    for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
+    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
+  end
+  if every > 0 then
+    local first = nextStart(key, queue, every, time) + #tags * every
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
+  end
+end
+local book, index = KEYS[1] or '', KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local prefix = worker.prefix
+local RELEASED = '!'
+local HELD_SECONDS = '604800'
+local time
+local function serverTime()
+  time = time or redis.call('TIME')
+  return time
+end
+local function now() return request.now or serverTime()[1] end
+local function keyOf(message)
+  message.key = message.key or prefix .. 'arp:call:' .. message.call
+  return message.key
+end
+local function stateIn(text)
+  if not text then return {} end
+  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+end
+local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.book == book end
+local function keeperOf(state)
+  if not state.isHeld then return nil end
+  if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+  return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+end
+local older = {}
+if worker.olderFormat == 'Attempts' then
+  local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
+  local function namesOf(message)
+    if not message.attempt then
+      local id, retries = string.match(message.call, '^(.*)%.([^.]*)#')
+      message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id .. '#'
+    end
+    return message.attempt, message.ofNewer
+  end
+  older.notes = retried
+  function older.verdictOf(message)
+    local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
+    return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+  end
+  function older.isOver(message)
+    local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
+    return at and at ~= ofNewer
+  end
+  function older.callAnew(message, isPlain)
+    if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
+  end
+  function older.noteHeld(message)
+    local attempt, ofNewer = namesOf(message)
+    redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
+  end
+  function older.noteFinished(message, hasRun)
+    local attempt, ofNewer = namesOf(message)
+    if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
+    if message.overSeconds < RETRIED_SECONDS then return end
+    local second = serverTime()[1]
+    redis.call('ZADD', retried, second, attempt, second, ofNewer)
+    redis.call('ZREMRANGEBYSCORE', retried, 0, second - RETRIED_SECONDS)
+    redis.call('EXPIRE', retried, RETRIED_SECONDS)
+  end
+else
+  local done = prefix .. 'arp:done'
+  function older.verdictOf(message)
+    if not message.isAgain then return nil end
+    for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+      local other = prefix .. 'unacked:' .. name
+      local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      if count > 0 then return 'Held' end
+    end
+  end
+  function older.isOver(message)
+    if not message.isAgain then return false end
+    local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
+    local function has(at) return (tonumber(times[at]) or 0) > request.now end
+    return has(1) or (has(2) and not has(3))
+  end
+  function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
+  function older.noteHeld(message)
+    if message.isAgain then older.callAnew(message) end
+  end
+  function older.noteFinished(message)
+    if message.overSeconds == 0 then return end
+    local untilTime = string.format('%d', request.now + message.overSeconds + 1)
+    if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
+    redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
+  end
+end
+local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
+  .. '\n' .. book .. '\n'
+local function noteHeld(message)
+  local isReturned = message.isLined and not worker.bookReturns
+  local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
+  redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
+  older.noteHeld(message)
+end
+local COPIES_SECONDS = 600
+local SENDING_SECONDS = 86400
+local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. message.call end
+local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
+local function isSecondSending(message)
+  if not message.sending then return false end
+  local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(message.call, '^(.*)#')
+  return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
+end
+local function hasFinalResult(message, state)
+  if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
+  local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+  return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
+end
+local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
+local function refusalOfCopy(message, state, keeper)
+  if keeper == 'RabbitMQ' then
+    if not says(state, 'isAwaited') then
+      redis.call('SET', keyOf(message), 'Held' .. state.ways .. ' isAwaited\n' .. state.book .. '\n' .. state.tag, 'KEEPTTL')
+    end
+    return {verdict = 'Held'}
+  end
+  if keeper then return {verdict = 'Copy'} end
+  local ofOlder = older.verdictOf(message)
+  if ofOlder then return {verdict = ofOlder} end
+  if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
+    redis.call('DEL', lossKeyOf(message))
+    return {verdict = 'Ended'}
+  end
+  local copies = copiesOf(message)
+  if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies = copies} end
+  local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
+  if headers then return {verdict = 'Lost', headers = headers} end
+end
+local function noteCopyBegun(message)
+  redis.call('DEL', lossKeyOf(message))
+  redis.call('INCR', copiesKeyOf(message))
+  redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
+end
+local rules, marks, rest = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
+local function isPlain(message)
+  if message.isAgain or message.sending then return false end
+  local key = keyOf(message)
+  local result = worker.resultIsLast and worker.results .. message.id or key
+  return redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key) == 0
+end
+local function refusalOfFirst(message, state, keeper)
+  local ofOlder = older.verdictOf(message)
+  if ofOlder or (keeper and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
+  local copies = copiesOf(message)
+  local mayBeOvertaken = copies > (message.knownCopies or 0)
+    or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
+  if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
+  redis.call('SET', keyOf(message) .. ':none', '', 'XX')
+  if state.over then redis.call('DEL', keyOf(message)) end
+  older.callAnew(message)
+end
+local function refusalOfQueue(queue)
+  if redis.call('EXISTS', rest) == 1 then return {verdict = 'Shut', againMs = PAUSED_MS} end
+  local starts, againMs = startsOf(rules, queue, serverTime())
+  if starts <= 0 then return {verdict = 'Shut', againMs = againMs} end
+end
+local function isParked(queue) return string.byte(redis.call('HGET', rules, queue) or '', -1) == 125 end
+local taken, mayRun = {}, {verdict = 'Run'}
+local function enter(message, entry)
+  redis.call('HSET', book, message.tag, entry)
+  redis.call('ZADD', index, now(), message.tag)
+  taken[message.queue] = (taken[message.queue] or 0) + 1
+end
+local function takePlain(message, entry)
+  local ofOlder = older.verdictOf(message)
+  if ofOlder then return {verdict = ofOlder} end
+  enter(message, entry)
+  older.callAnew(message, true)
+  noteHeld(message)
+  return mayRun
+end
+local function takeWithCare(message, entry)
+  local state = stateIn(redis.call('GET', keyOf(message)))
+  local isInBook = redis.call('HEXISTS', book, message.tag) == 1
+  local isRepeated = isInBook and state.isHeld and isOwn(state, message)
+  if not isInBook and isParked(message.queue) then return {verdict = 'Park'} end
+  if not isRepeated then
+    if isSecondSending(message) then return {verdict = 'Ended'} end
+    local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
+      or (not isInBook and refusalOfQueue(message.queue))
+    if refusal then return refusal end
+    if not isInBook then
+      enter(message, entry)
+      noteStarts(rules, message.queue, serverTime(), book, {message.tag})
+    end
+    noteHeld(message)
+    if message.isAgain then noteCopyBegun(message) end
+  end
+  return {verdict = redis.call('ZSCORE', marks, message.id) and 'Withdrawn' or 'Run'}
+end
+local function noteLined(message)
+  if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
+  return mayRun
+end
+local answers = {}
+for at, message in ipairs(request.messages) do
+  if not message.tag then
+    answers[at] = isParked(message.queue) and {verdict = 'Park'} or refusalOfQueue(message.queue) or mayRun
+  elseif message.isLined then
+    answers[at] = noteLined(message)
+  else
+    answers[at] = (isPlain(message) and takePlain or takeWithCare)(message, ARGV[at + 2])
+  end
+end
+for queue, count in pairs(taken) do countTaken(rules, queue, count) end
+return cjson.encode(answers)
+"""
+FINISH_ON_RABBIT_LUA = r"""
+local book, index = KEYS[1] or '', KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local prefix = worker.prefix
+local RELEASED = '!'
+local HELD_SECONDS = '604800'
+local time
+local function serverTime()
+  time = time or redis.call('TIME')
+  return time
+end
+local function now() return request.now or serverTime()[1] end
+local function keyOf(message)
+  message.key = message.key or prefix .. 'arp:call:' .. message.call
+  return message.key
+end
+local function stateIn(text)
+  if not text then return {} end
+  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+end
+local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.book == book end
+local function keeperOf(state)
+  if not state.isHeld then return nil end
+  if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+  return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+end
+local older = {}
+if worker.olderFormat == 'Attempts' then
+  local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
+  local function namesOf(message)
+    if not message.attempt then
+      local id, retries = string.match(message.call, '^(.*)%.([^.]*)#')
+      message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id .. '#'
+    end
+    return message.attempt, message.ofNewer
+  end
+  older.notes = retried
+  function older.verdictOf(message)
+    local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
+    return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+  end
+  function older.isOver(message)
+    local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
+    return at and at ~= ofNewer
+  end
+  function older.callAnew(message, isPlain)
+    if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
+  end
+  function older.noteHeld(message)
+    local attempt, ofNewer = namesOf(message)
+    redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
+  end
+  function older.noteFinished(message, hasRun)
+    local attempt, ofNewer = namesOf(message)
+    if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
+    if message.overSeconds < RETRIED_SECONDS then return end
+    local second = serverTime()[1]
+    redis.call('ZADD', retried, second, attempt, second, ofNewer)
+    redis.call('ZREMRANGEBYSCORE', retried, 0, second - RETRIED_SECONDS)
+    redis.call('EXPIRE', retried, RETRIED_SECONDS)
+  end
+else
+  local done = prefix .. 'arp:done'
+  function older.verdictOf(message)
+    if not message.isAgain then return nil end
+    for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+      local other = prefix .. 'unacked:' .. name
+      local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      if count > 0 then return 'Held' end
+    end
+  end
+  function older.isOver(message)
+    if not message.isAgain then return false end
+    local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
+    local function has(at) return (tonumber(times[at]) or 0) > request.now end
+    return has(1) or (has(2) and not has(3))
+  end
+  function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
+  function older.noteHeld(message)
+    if message.isAgain then older.callAnew(message) end
+  end
+  function older.noteFinished(message)
+    if message.overSeconds == 0 then return end
+    local untilTime = string.format('%d', request.now + message.overSeconds + 1)
+    if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
+    redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
+  end
+end
+local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
+  .. '\n' .. book .. '\n'
+local function noteHeld(message)
+  local isReturned = message.isLined and not worker.bookReturns
+  local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
+  redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
+  older.noteHeld(message)
+end
+local FREE_SECONDS = 600
+local AWAITED_SECONDS = 3600
+local function write(message, seconds, ...)
+  local digits = string.format('%d', seconds > 0 and seconds or FREE_SECONDS)
+  local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. book .. '\n' .. message.tag
+  return redis.call('SET', keyOf(message), text, 'EX', digits, ...)
+end
+local function noteFinished(message)
+  local seconds = message.overSeconds
+  local text = write(message, seconds, 'GET')
+  if text == heldHere .. message.tag then return older.noteFinished(message, seconds > 0) end
+  local before = stateIn(text)
+  local longer = before.over or (seconds > 0 and says(before, 'isAwaited') and AWAITED_SECONDS)
+  if before.isHeld and not isOwn(before, message) then
+    redis.call('SET', keyOf(message), text, 'EX', HELD_SECONDS)
+  elseif longer and longer > seconds then
+    write(message, longer)
+  end
+  older.noteFinished(message, false)
+end
+for at, message in ipairs(request.messages) do
+  if (ARGV[at + 2] or '') ~= '' then redis.call('RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
+  if message.call then noteFinished(message) end
+  if message.leavesBook then
+    redis.call('HDEL', book, message.tag, message.tag .. RELEASED)
+    redis.call('ZREM', index, message.tag, message.tag .. RELEASED)
+  end
+end
+return #request.messages
+"""
+KEEP_ON_RABBIT_LUA = r"""
+local PAUSED_MS, FULL_MS = 1000, 250
+local CHECKED_PLACES = 200
+local RULES_KEPT_SECONDS = 7 * 86400
+local function countPlaces(places, most, time)
+  local count = redis.call('ZCARD', places)
+  if count < most then return count end
+  local checked = {}
+  for _, place in ipairs(redis.call('ZRANGE', places, 0, CHECKED_PLACES - 1)) do
+    local book, tag = string.match(place, '^([^\n]*)\n(.*)')
+    if redis.call('HEXISTS', book, tag) == 0 and redis.call('HEXISTS', book, tag .. '!') == 0 then
+      redis.call('ZREM', places, place)
+      count = count - 1
+    else
+      checked[#checked + 1] = time[1] .. '.' .. string.format('%06d', time[2])
+      checked[#checked + 1] = place
+    end
+  end
+  if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
+  return count
+end
+local function nextStart(key, queue, every, time)
+  local burst = math.max(1, math.floor(100 * 1000 / every))
+  local now = time[1] * 1000000 + time[2]
+  return math.max(tonumber(redis.call('GET', key .. ':next:' .. queue) or '0'), now - (burst - 1) * every), now
+end
+local function startsOf(key, queue, time)
+  local rule = redis.call('HGET', key, queue)
+  if not rule then return math.huge, 0 end
+  local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  if (string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
+  local starts, waitMs = math.huge, 0
+  if most > 0 then
+    starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
+    if starts == 0 then return 0, FULL_MS end
+  end
+  if every > 0 then
+    local first, now = nextStart(key, queue, every, time)
+    starts = math.min(starts, math.max(0, math.floor((now - first) / every) + 1))
+    if starts == 0 then waitMs = math.min(math.ceil((first - now) / 1000), PAUSED_MS) end
+    if starts == 0 and every < 100 * 1000 then waitMs = math.max(waitMs, 100 / 2) end
+  end
+  return starts, waitMs
+end
+local function countTaken(key, queue, count)
+  redis.call('HINCRBY', key .. ':taken', queue, count)
+end
+local function noteStarts(key, queue, time, book, tags)
+  local rule = redis.call('HGET', key, queue)
+  if not rule or #tags == 0 then return end
+  local _, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  if most > 0 then
+    local places = key .. ':places:' .. queue
+    for _, tag in ipairs(tags) do redis.call('ZADD', places, time[1], book .. '\n' .. tag) end
+    redis.call('EXPIRE', places, RULES_KEPT_SECONDS)
+  end
+  if every > 0 then
+    local first = nextStart(key, queue, every, time) + #tags * every
+    redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
+  end
+end
+local book, index = KEYS[1] or '', KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local prefix = worker.prefix
+local RELEASED = '!'
+local HELD_SECONDS = '604800'
+local time
+local function serverTime()
+  time = time or redis.call('TIME')
+  return time
+end
+local function now() return request.now or serverTime()[1] end
+local function keyOf(message)
+  message.key = message.key or prefix .. 'arp:call:' .. message.call
+  return message.key
+end
+local function stateIn(text)
+  if not text then return {} end
+  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+end
+local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.book == book end
+local function keeperOf(state)
+  if not state.isHeld then return nil end
+  if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+  return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+end
+local older = {}
+if worker.olderFormat == 'Attempts' then
+  local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
+  local function namesOf(message)
+    if not message.attempt then
+      local id, retries = string.match(message.call, '^(.*)%.([^.]*)#')
+      message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id .. '#'
+    end
+    return message.attempt, message.ofNewer
+  end
+  older.notes = retried
+  function older.verdictOf(message)
+    local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
+    return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+  end
+  function older.isOver(message)
+    local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
+    return at and at ~= ofNewer
+  end
+  function older.callAnew(message, isPlain)
+    if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
+  end
+  function older.noteHeld(message)
+    local attempt, ofNewer = namesOf(message)
+    redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
+  end
+  function older.noteFinished(message, hasRun)
+    local attempt, ofNewer = namesOf(message)
+    if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
+    if message.overSeconds < RETRIED_SECONDS then return end
+    local second = serverTime()[1]
+    redis.call('ZADD', retried, second, attempt, second, ofNewer)
+    redis.call('ZREMRANGEBYSCORE', retried, 0, second - RETRIED_SECONDS)
+    redis.call('EXPIRE', retried, RETRIED_SECONDS)
+  end
+else
+  local done = prefix .. 'arp:done'
+  function older.verdictOf(message)
+    if not message.isAgain then return nil end
+    for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+      local other = prefix .. 'unacked:' .. name
+      local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      if count > 0 then return 'Held' end
+    end
+  end
+  function older.isOver(message)
+    if not message.isAgain then return false end
+    local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
+    local function has(at) return (tonumber(times[at]) or 0) > request.now end
+    return has(1) or (has(2) and not has(3))
+  end
+  function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
+  function older.noteHeld(message)
+    if message.isAgain then older.callAnew(message) end
+  end
+  function older.noteFinished(message)
+    if message.overSeconds == 0 then return end
+    local untilTime = string.format('%d', request.now + message.overSeconds + 1)
+    if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
+    redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
+  end
+end
+local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
+  .. '\n' .. book .. '\n'
+local function noteHeld(message)
+  local isReturned = message.isLined and not worker.bookReturns
+  local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
+  redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
+  older.noteHeld(message)
+end
+local function keep(message, entry)
+  local isReleased = message.isReleased or message.isReleasing
+  local tag = isReleased and message.tag .. RELEASED or message.tag
+  if redis.call('HEXISTS', book, tag) == 1 then return true end
+  local state = stateIn(redis.call('GET', keyOf(message)))
+  local wasUnreleased = isReleased and redis.call('HDEL', book, message.tag) == 1
+  if wasUnreleased then redis.call('ZREM', index, message.tag) end
+  local isReturned = isOwn(state, message) and (state.isHeld or request.canStop)
+  local isOthers = keeperOf(state) or older.verdictOf(message)
+  if not (wasUnreleased or message.isReleasing) and (isReturned or (isOthers and request.canStop)) then return false end
+  redis.call('HSET', book, tag, entry)
+  redis.call('ZADD', index, now(), tag)
+  if wasUnreleased then return true end
+  noteStarts(prefix .. 'arp:traffic', message.queue, serverTime(), book, {message.tag})
+  if not isOthers then noteHeld(message) end
+  return true
+end
+local answers = {}
+for at, message in ipairs(request.messages) do answers[at] = keep(message, ARGV[at + 2]) end
+return cjson.encode(answers)
+"""
+PARK_FROM_RABBIT_LUA = r"""
 local function ring(bell)
   redis.call('LPUSH', bell, '1')
   redis.call('LTRIM', bell, 0, 64 - 1)
@@ -563,7 +1434,991 @@ function lines.admit(text, from)
   if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
   local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
+  entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
+  keep(entry, message.id or '?')
+  if type(message.headers['arpeggio_merged']) == 'string' then
+    local set = {merged = digits(nextNumber())}
+    call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
+    addEnded(set, '')
+  elseif name and not isSurvivor then
+    admitCall(group, entry, unique, message.isRetry)
+  else
+    lineUp(key, entry.mark, entry.score, before and not hasYielded)
+    if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
+  end
+  return before ~= nil
+end
+local function sortList(list, from, length)
+  local left, bytes, page, isBack = math.min(length, PORTION), PORTION_BYTES, 1, false
+  while left > 0 and bytes > 0 do
+    local part, count, longest = call('LRANGE', list, -math.min(page, left), -1), 0, 1
+    while count < #part and bytes > 0 do
+      local text = part[#part - count]
+      isBack = lines.admit(text, from)
+      count, bytes, longest = count + 1, bytes - #text, math.max(longest, #text)
+    end
+    call('LTRIM', list, 0, -count - 1)
+    left, length, page = count > 0 and left - count or 0, length - count, math.max(1, math.min(page * 8, math.floor(bytes / longest)))
+  end
+  return length, length > 0 and isBack
+end
+local function remove(entry)
+  leaveLine(entry.key, entry.mark)
+  leaveGroup(entry)
+  forget(entry)
+  unseatIfEmpty(entry.key)
+end
+function lines.remove(mark)
+  local entry = entryOf(mark)
+  if entry then remove(entry) end
+  return entry and entry.text
+end
+local function returnSome()
+  local bytes = PORTION_BYTES
+  for _ = 1, PORTION do
+    local entry, text, removeMerged = nextMerged()
+    local mark = not entry and call('ZRANGE', order, '-1', '-1')[1]
+    entry = entry or mark and entryOf(mark)
+    if not entry or bytes <= 0 then break end
+    call('RPUSH', prefix .. queue .. entry.ending, text or entry.text)
+    if removeMerged then removeMerged() else remove(entry) end
+    bytes = bytes - #entry.text
+  end
+  ring(prefix .. 'arp:bell:' .. queue)
+end
+local function removeAll()
+  nextMerged()
+  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
+  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
+  call('SREM', prefix .. 'arp:lined', queue)
+  lines.isRemoved = true
+end
+function lines.follow()
+  local wanted = sortingText and redis.sha1hex(sortingText)
+  if state.sorting ~= wanted then
+    call('HDEL', texts, '')
+    state.sorting = ''
+    if call('EXISTS', texts) == 1 then returnSome() end
+    if call('EXISTS', texts) == 1 then return false end
+    if not wanted then return removeAll() end
+    call('SADD', prefix .. 'arp:lined', queue)
+    state.sorting = wanted
+  end
+  return true
+end
+function lines.tend(endings, worker)
+  lines.worker, lines.unsorted, lines.isOpen = worker, 0, lines.follow()
+  local keys = {}
+  for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
+  local unseen = call('EXISTS', unpack(keys))
+  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
+  local isSorting = lines.isOpen
+  for at, ending in ipairs(endings) do
+    local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
+    if length ~= 0 then unseen = unseen - 1 end
+    if type(length) == 'number' and length > 0 then
+      local mayBeBack = false
+      if isSorting then length, mayBeBack = sortList(keys[at], {ending = ending, rank = tonumber(string.match(ending, '%d$') or 0)}, length) end
+      if mayBeBack then lines.isOpen = false end
+      lines.unsorted = lines.unsorted + length
+    end
+  end
+  lines.hasWorkLeft = not lines.isRemoved and (lines.unsorted > 0 or not lines.isOpen)
+  if not lines.isOpen then return end
+  freePlaces(noteLeftWorker)
+  seatDue(PORTION)
+  endTimers(PORTION, function(id)
+    schedule = schedule or openSchedule()
+    return schedule.named(cjson.encode(id))[1] and SCHEDULED_MS or lines.unsorted > 0 and AWAY_MS
+  end)
+end
+local MERGED_FIRST_MS = 1000
+local WAITING_MS, EMPTY_MS = 250, 1000
+local MOST_PASSED = 100
+local COUNTED_KEYS = 100
+local passed, passedCount, refusesMerged = {}, 0, false
+local passedWithoutKey = 0
+local function takeMerged(mayRun)
+  local entry, text, removeMerged
+  if not refusesMerged then entry, text, removeMerged = nextMerged() end
+  refusesMerged = not (entry and mayRun(text))
+  if refusesMerged then
+    state.mergedSince = 0
+    return
+  end
+  if now - state.mergedSince > 2 * MERGED_FIRST_MS then state.mergedSince = now end
+  removeMerged()
+  return text
+end
+local function takeTurn(book, tag, mayRun)
+  while passedCount < MOST_PASSED do
+    local set, key, seatScore = nextSeat()
+    if not set then return end
+    call('ZREM', set, key)
+    local at = key == NO_KEY and passedWithoutKey or 0
+    local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
+    local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
+    if entry and mayRun(entry.text) then
+      local isDue, roundEnd = isInRound(seatScore)
+      if not isDue then state[roundEnd] = state.number end
+      entry.score = tonumber(firstTwo[2])
+      leaveLine(key, entry.mark)
+      forget(entry)
+      noteStart(entry, lines.worker, tag)
+      if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
+      local isSurvivor = entry.call and noteTaken(entry, book, tag)
+      return isSurvivor and withHeader(entry.text, 'arpeggio_unique', entry.call .. ' ' .. queue) or entry.text, key
+    end
+    if entry and at == 0 then passed[#passed + 1] = {set, key, seatScore} end
+    if entry and key == NO_KEY and firstTwo[3] then
+      passedWithoutKey = at + 1
+      seat(turns, key, tonumber(firstTwo[4]))
+    end
+    passedCount = passedCount + 1
+  end
+end
+function lines.take(book, tag, mayStart, mayRun)
+  if not lines.isOpen or lines.isPaused then return end
+  local mergedMs = now - state.mergedSince
+  local keysGoFirst = mergedMs > MERGED_FIRST_MS and mergedMs <= 2 * MERGED_FIRST_MS
+  local text, key
+  if mayStart and keysGoFirst then text, key = takeTurn(book, tag, mayRun) end
+  text = text or takeMerged(mayRun)
+  if text or not mayStart then return text, key end
+  return takeTurn(book, tag, mayRun)
+end
+function lines.finish()
+  for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
+  passed = {}
+end
+function lines.nextRank()
+  if not lines.isOpen then return end
+  if not refusesMerged and call('EXISTS', ended) == 1 then return 0 end
+  local _, _, score = nextSeat()
+  return score and rankOf(score)
+end
+function lines.nextText()
+  local _, key = nextSeat()
+  local mark = key and firstIn(lineOf(key))
+  local entry = mark and entryOf(mark)
+  return entry and entry.text
+end
+function lines.hasMerged() return lines.isOpen and not lines.isPaused and nextMerged() ~= nil end
+function lines.hasTurns() return lines.isOpen and call('EXISTS', newcomers, turns) > 0 end
+function lines.nextInMs()
+  local _, rateAt = firstIn(later)
+  local _, timerAt = firstIn(timers)
+  return math.max(0, math.min(rateAt or math.huge, timerAt or math.huge) - now)
+end
+function lines.againMs()
+  if lines.hasWorkLeft then return 0 end
+  return call('EXISTS', texts) == 0 and EMPTY_MS or math.max(5, math.min(WAITING_MS, lines.nextInMs()))
+end
+local function startsOfKey(key, withinMs)
+  local byRate = every > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - nextStartOf(key)) / every) + 1 or math.huge
+  return math.max(0, math.min(call('ZCARD', lineOf(key)), freePlacesOf(key), byRate))
+end
+function lines.startsWithin(withinMs)
+  local starts = nextMerged() and 1 or 0
+  if most == 0 and every == 0 then return starts + state.lined end
+  local ofKeys = startsOfKey(NO_KEY, withinMs)
+  for set, upTo in pairs({[newcomers] = '+inf', [turns] = '+inf', [later] = digits(now + withinMs)}) do
+    local keys, sum = call('ZRANGEBYSCORE', set, '-inf', upTo, 'LIMIT', 0, COUNTED_KEYS), 0
+    for _, key in ipairs(keys) do sum = sum + (key == NO_KEY and 0 or startsOfKey(key, withinMs)) end
+    if #keys > 0 then ofKeys = ofKeys + math.ceil(sum * call('ZCOUNT', set, '-inf', upTo) / #keys) end
+  end
+  return starts + math.min(ofKeys, state.lined)
+end
+  function lines.count() return call('HLEN', texts) end
+  function lines.hasRoom() return state.bytes < tonumber(mostBytes or 0) end
+  function lines.room() return math.max(0, tonumber(mostBytes or 0) - state.bytes) end
+  lines.parkerKey = base .. 'parker'
+  function lines.needsParker() return lines.hasRoom() and not lines.hasWorkLeft and call('EXISTS', lines.parkerKey) == 0 end
+  lines.state, lines.entryOf = state, entryOf
+  function lines.close()
+    local changes = {}
+    for at, name in ipairs(fields) do
+      if state[name] ~= stored[at] then
+        changes[#changes + 1] = name
+        changes[#changes + 1] = at <= 2 and state[name] or digits(state[name])
+        stored[at] = state[name]
+      end
+    end
+    if #changes > 0 and not lines.isRemoved then call('HSET', base .. 'state', unpack(changes)) end
+  end
+  return lines
+end
+local book, index = KEYS[1] or '', KEYS[2]
+local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
+local prefix = worker.prefix
+local RELEASED = '!'
+local HELD_SECONDS = '604800'
+local time
+local function serverTime()
+  time = time or redis.call('TIME')
+  return time
+end
+local function now() return request.now or serverTime()[1] end
+local function keyOf(message)
+  message.key = message.key or prefix .. 'arp:call:' .. message.call
+  return message.key
+end
+local function stateIn(text)
+  if not text then return {} end
+  local kind, ways, itsBook, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
+  return {isHeld = kind == 'Held', over = kind == 'Over' and tonumber(ways), ways = ways, book = itsBook, tag = tag}
+end
+local function says(state, way) return state.isHeld and string.find(state.ways, way, 1, true) end
+local function isOwn(state, message) return state.tag == message.tag and state.book == book end
+local function keeperOf(state)
+  if not state.isHeld then return nil end
+  if redis.call('HEXISTS', state.book, state.tag) == 1 then return says(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
+  return redis.call('HEXISTS', state.book, state.tag .. RELEASED) == 1 and 'Book' or nil
+end
+local older = {}
+if worker.olderFormat == 'Attempts' then
+  local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
+  local function namesOf(message)
+    if not message.attempt then
+      local id, retries = string.match(message.call, '^(.*)%.([^.]*)#')
+      message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id .. '#'
+    end
+    return message.attempt, message.ofNewer
+  end
+  older.notes = retried
+  function older.verdictOf(message)
+    local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
+    return tag and tag ~= ofNewer and redis.call('HEXISTS', book, tag) == 1 and 'Copy'
+  end
+  function older.isOver(message)
+    local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
+    return at and at ~= ofNewer
+  end
+  function older.callAnew(message, isPlain)
+    if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
+  end
+  function older.noteHeld(message)
+    local attempt, ofNewer = namesOf(message)
+    redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
+  end
+  function older.noteFinished(message, hasRun)
+    local attempt, ofNewer = namesOf(message)
+    if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
+    if message.overSeconds < RETRIED_SECONDS then return end
+    local second = serverTime()[1]
+    redis.call('ZADD', retried, second, attempt, second, ofNewer)
+    redis.call('ZREMRANGEBYSCORE', retried, 0, second - RETRIED_SECONDS)
+    redis.call('EXPIRE', retried, RETRIED_SECONDS)
+  end
+else
+  local done = prefix .. 'arp:done'
+  function older.verdictOf(message)
+    if not message.isAgain then return nil end
+    for _, name in ipairs(redis.call('HKEYS', prefix .. 'arp:books')) do
+      local other = prefix .. 'unacked:' .. name
+      local count = other == book and 0 or redis.call('HEXISTS', other, message.tag) + redis.call('HEXISTS', other, message.tag .. RELEASED)
+      if count > 0 then return 'Held' end
+    end
+  end
+  function older.isOver(message)
+    if not message.isAgain then return false end
+    local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
+    local function has(at) return (tonumber(times[at]) or 0) > request.now end
+    return has(1) or (has(2) and not has(3))
+  end
+  function older.callAnew(message) redis.call('ZREM', done, message.tag, message.call) end
+  function older.noteHeld(message)
+    if message.isAgain then older.callAnew(message) end
+  end
+  function older.noteFinished(message)
+    if message.overSeconds == 0 then return end
+    local untilTime = string.format('%d', request.now + message.overSeconds + 1)
+    if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
+    redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
+  end
+end
+local heldHere = 'Held' .. (worker.bookReturns and ' bookReturns' or '') .. (worker.resultIsLast and ' resultIsLast' or '')
+  .. '\n' .. book .. '\n'
+local function noteHeld(message)
+  local isReturned = message.isLined and not worker.bookReturns
+  local held = isReturned and string.gsub(heldHere, '^Held', 'Held bookReturns') or heldHere
+  redis.call('SET', keyOf(message), held .. message.tag, 'EX', HELD_SECONDS)
+  older.noteHeld(message)
+end
+local COPIES_SECONDS = 600
+local SENDING_SECONDS = 86400
+local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. message.call end
+local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
+local function isSecondSending(message)
+  if not message.sending then return false end
+  local key = prefix .. 'arp:first-copy:' .. message.queue .. ':' .. string.match(message.call, '^(.*)#')
+  return not redis.call('SET', key, message.sending, 'NX', 'EX', SENDING_SECONDS) and redis.call('GET', key) ~= message.sending
+end
+local function hasFinalResult(message, state)
+  if not (worker.resultIsLast or says(state, 'resultIsLast')) then return false end
+  local status = string.match(redis.call('GETRANGE', worker.results .. message.id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+  return status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED'
+end
+local function copiesOf(message) return tonumber(redis.call('GET', copiesKeyOf(message)) or 0) end
+local function refusalOfCopy(message, state, keeper)
+  if keeper == 'RabbitMQ' then
+    if not says(state, 'isAwaited') then
+      redis.call('SET', keyOf(message), 'Held' .. state.ways .. ' isAwaited\n' .. state.book .. '\n' .. state.tag, 'KEEPTTL')
+    end
+    return {verdict = 'Held'}
+  end
+  if keeper then return {verdict = 'Copy'} end
+  local ofOlder = older.verdictOf(message)
+  if ofOlder then return {verdict = ofOlder} end
+  if state.over or older.isOver(message) or (message.endsWithResult and hasFinalResult(message, state)) then
+    redis.call('DEL', lossKeyOf(message))
+    return {verdict = 'Ended'}
+  end
+  local copies = copiesOf(message)
+  if copies > (message.knownCopies or 0) then return {verdict = 'Unsure', copies = copies} end
+  local headers = not message.knowsLoss and redis.call('LINDEX', lossKeyOf(message), -1)
+  if headers then return {verdict = 'Lost', headers = headers} end
+end
+local function noteCopyBegun(message)
+  redis.call('DEL', lossKeyOf(message))
+  redis.call('INCR', copiesKeyOf(message))
+  redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
+end
+local DOUBTED_SECONDS, ACKNOWLEDGED_SECONDS = '86400', '10'
+local SHUT = {verdict = 'Shut', againMs = 250}
+local queue = request.queue
+local rule = redis.call('HGET', prefix .. 'arp:traffic', queue)
+local function noteOf(name) return prefix .. 'arp:parked:' .. name end
+local isFull = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
+for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', noteOf(name), ACKNOWLEDGED_SECONDS) end
+for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', noteOf(name), '', 'EX', DOUBTED_SECONDS) end
+local lines = openLines(prefix, queue, rule, serverTime())
+local parker, caller = redis.call('GET', lines.parkerKey), request.parker or ''
+if request.aloneMs == 0 and parker == caller then redis.call('DEL', lines.parkerKey) end
+if not hasKeyRules(rule) then
+  local answers = {}
+  for at in ipairs(request.messages) do answers[at] = {verdict = 'NoRule'} end
+  return cjson.encode({answers = answers[1] and answers, listens = true})
+end
+local isAlone = not parker or (request.aloneMs or request.parker) and (parker == caller or caller == '') or false
+if isAlone and (request.aloneMs or 0) > 0 then redis.pcall('SET', lines.parkerKey, caller, 'PX', request.aloneMs) end
+redis.pcall('ZADD', prefix .. 'arp:parked-queues', serverTime()[1], queue)
+local function endingOf(rank) return rank > 0 and '\6\22' .. math.min(rank, 9) or '' end
+local endings = {}
+for rank = 0, 9 do endings[rank + 1] = endingOf(rank) end
+lines.tend(endings)
+if request.maxPriority and not isFull then lines.state.maxPriority = request.maxPriority end
+local wish = cjson.decode(redis.call('HGET', prefix .. 'arp:wishes', queue) or '{}')
+local maxPriority = wish.maxPriority or tonumber((wish.arguments or {})['x-max-priority']) or lines.state.maxPriority
+local function isInLine(message, text)
+  local entry = lines.entryOf(message.id)
+  if not entry or entry.attempt ~= string.match(message.call, '^(.*)#') then return false end
+  local isRead, isSame = pcall(function()
+    local one, other = cjson.decode(entry.text), cjson.decode(text)
+    return one.body == other.body and one.headers.task == other.headers.task and one.headers.eta == other.headers.eta
+  end)
+  return isRead and isSame
+end
+local function refusalOf(message, text)
+  if isSecondSending(message) then return {verdict = 'Ended'} end
+  if not message.isAgain then
+    local copies = copiesOf(message)
+    return copies > (message.knownCopies or 0) and {verdict = 'Unsure', copies = copies} or nil
+  end
+  if redis.call('EXISTS', noteOf(message.call)) == 1 or isInLine(message, text) then return {verdict = 'Copy'} end
+  local state = stateIn(redis.call('GET', keyOf(message)))
+  return refusalOfCopy(message, state, keeperOf(state))
+end
+local function park(message, text)
+  local rank, bytes = maxPriority - math.max(0, math.min(message.priority or 0, maxPriority)), lines.state.bytes
+  if lines.hasWorkLeft then
+    redis.call('LPUSH', prefix .. queue .. endingOf(rank), text)
+  else
+    lines.admit(text, {ending = endingOf(rank), rank = rank, isRabbit = true})
+    if lines.state.bytes == bytes then return end
+  end
+  redis.call('SET', noteOf(message.call), '', 'EX', DOUBTED_SECONDS)
+  if message.isAgain then noteCopyBegun(message) end
+end
+local answers, hasParked = {}, false
+for at, message in ipairs(request.messages) do
+  message.tag, message.queue = string.match(message.call, '^(.*)#'), queue
+  answers[at] = (isFull or not (request.exceeds or lines.hasRoom())) and SHUT or refusalOf(message, ARGV[at + 2])
+  if not answers[at] then
+    park(message, ARGV[at + 2])
+    answers[at], hasParked = {verdict = 'Parked'}, true
+  end
+end
+if hasParked then ring(prefix .. 'arp:bell:' .. queue) end
+local room = (isFull or lines.hasWorkLeft) and 0 or lines.room()
+local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and isAlone}
+lines.close()
+return cjson.encode(reading)
+"""
+TAKE_FROM_REDIS_LUA = r"""
+local function ring(bell)
+  redis.call('LPUSH', bell, '1')
+  redis.call('LTRIM', bell, 0, 64 - 1)
+end
+local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 end
+local function openLines(prefix, queue, rule, time)
+  local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
+  local texts, order = base .. 'texts', base .. 'order'
+  local nowUs = time[1] * 1000000 + time[2]
+  local now = math.floor(nowUs / 1000)
+  local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
+  local function digits(number) return format('%d', number) end
+  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*)')
+  most, every = tonumber(most or 0), tonumber(every or 0)
+  local lines = {base = base, isPaused = paused == '1'}
+  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
+  local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
+  for at, name in ipairs(fields) do
+    stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
+    state[name] = stored[at]
+  end
+  local function readField(name)
+    state[name] = tonumber(call('HGET', base .. 'state', name) or 0)
+    fields[#fields + 1], stored[#stored + 1] = name, state[name]
+    return state[name]
+  end
+  local function nextNumber()
+    state.number = state.number + 1
+    return state.number
+  end
+  local function entryOf(mark)
+    local entry = call('HGET', texts, mark)
+    if not entry then return end
+    local at = string.find(entry, '\n', 1, true)
+    local head = cjson.decode(string.sub(entry, 1, at - 1))
+    return {mark = mark, key = head[1], ending = head[2], attempt = head[3], call = head[4], text = string.sub(entry, at + 1)}
+  end
+  local function keep(entry, id)
+    local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
+    entry.mark = id
+    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. '\n' .. digits(nextNumber()) end
+    call('ZADD', order, digits(entry.score), entry.mark)
+    state.bytes = state.bytes + #entry.text
+  end
+  local function forget(entry)
+    call('HDEL', texts, entry.mark)
+    call('ZREM', order, entry.mark)
+    state.bytes = state.bytes - #entry.text
+  end
+local MOST_BODY_BYTES = 1024 * 1024
+local MOST_KEY_BYTES = 200
+local LONG_NUMBER = string.rep('%d', 16)
+local sixBits
+local threeBytes = setmetatable({}, {__index = function(known, four)
+  local a, b, c, d = string.byte(four, 1, 4)
+  local bits = sixBits[a] * 262144 + sixBits[b] * 4096 + sixBits[c] * 64 + sixBits[d]
+  local bytes = string.char(math.floor(bits / 65536), math.floor(bits / 256) % 256, bits % 256)
+  known[four] = d == 61 and string.sub(bytes, 1, c == 61 and 1 or 2) or bytes
+  return known[four]
+end})
+local function fromBase64(text)
+  if not sixBits then
+    sixBits = {[43] = 62, [47] = 63, [61] = 0}
+    for at = 0, 25 do sixBits[65 + at], sixBits[97 + at] = at, 26 + at end
+    for at = 0, 9 do sixBits[48 + at] = 52 + at end
+  end
+  return (string.gsub(text, '....', threeBytes))
+end
+local function decodeExactly(text)
+  if not (string.find(text, LONG_NUMBER) or string.find(text, '[]', 3, true)) then return cjson.decode(text) end
+  local function long(number) return #number > 15 and string.find(number, '^%-?%d+$') and '"\\u0001' .. number .. '"' end
+  local unquoted = string.gsub(text, '\\[\\"]', {['\\\\'] = '\\u005c', ['\\"'] = '\\u0022'})
+  return cjson.decode((string.gsub(unquoted, '([^"]*)("?[^"]*"?)', function(between, quoted)
+    return string.gsub(string.gsub(between, '[-+.%deE]+', long), '%[%]', '"\\u0001[]"') .. quoted
+  end)))
+end
+local function canonical(value)
+  local kind = type(value)
+  if kind == 'number' then return format(value % 1 == 0 and math.abs(value) < 1e17 and '%.0f' or '%.17g', value) end
+  if kind == 'string' and string.byte(value) == 1 then return string.sub(value, 2) end
+  if kind ~= 'table' then return cjson.encode(value) end
+  local parts = {}
+  for name, each in pairs(value) do
+    if type(name) == 'number' then parts[name] = canonical(each) else parts[#parts + 1] = cjson.encode(name) .. ':' .. canonical(each) end
+  end
+  if value[1] ~= nil then return '[' .. table.concat(parts, ',') .. ']' end
+  table.sort(parts)
+  return '{' .. table.concat(parts, ',') .. '}'
+end
+local function tableIn(value) return type(value) == 'table' and value or {} end
+local function isDoubtful(value)
+  if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
+  for _, each in pairs(value) do
+    if isDoubtful(each) then return true end
+  end
+  return next(value) == nil
+end
+local function argumentsOf(message, decode)
+  if message[decode] then return message[decode] end
+  local envelope = message.envelope
+  assert(envelope['content-type'] == 'application/json' and type(message.headers.compression) ~= 'string')
+  assert(#envelope.body <= MOST_BODY_BYTES * 4 / 3)
+  message.body = message.body or tableIn(envelope.properties).body_encoding == 'base64' and fromBase64(envelope.body) or envelope.body
+  local body = decode(message.body)
+  message[decode] = {args = tableIn(body[1] or body.args), kwargs = tableIn(body[2] or body.kwargs)}
+  return message[decode]
+end
+local function allArgumentsOf(message)
+  local all = argumentsOf(message, cjson.decode)
+  local isExact = not (next(all.args) and isDoubtful(all.args) or next(all.kwargs) and isDoubtful(all.kwargs))
+  return isExact and all or argumentsOf(message, decodeExactly)
+end
+local function valueAt(message, path, isExact)
+  local value = message.task
+  if path[1] == 'headers' then value = isExact and tableIn(decodeExactly(message.text).headers) or message.headers end
+  if path[1] == 'args' or path[1] == 'kwargs' then value = argumentsOf(message, isExact and decodeExactly or cjson.decode)[path[1]] end
+  for at = 2, #path do
+    local step, within = path[at], tableIn(value)
+    value = within[type(step) == 'number' and (step < 0 and #within + 1 + step or step + 1) or step]
+    assert(type(value) ~= 'table' or not value['arpeggio.dev/mark'])
+  end
+  if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
+  if value ~= cjson.null then return value end
+end
+local function keyOf(message, path)
+  if not path then return NO_KEY end
+  local isRead, value = pcall(valueAt, message, path)
+  if not isRead or not message.envelope.body then return UNREADABLE end
+  if value == nil then return NO_KEY end
+  local text = type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value)
+  if #text <= MOST_KEY_BYTES then return '=' .. text end
+  return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
+end
+local function callOf(message, key, path)
+  if key == UNREADABLE then return end
+  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
+  if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
+end
+local function etaOf(headers)
+  if type(headers.eta) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
+  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
+  if not sign or tonumber(second) > 61 then return end
+  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
+  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
+  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
+  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
+end
+local function isLaterAttempt(headers)
+  local id = headers['arpeggio_key'] and (tableIn(headers['arpeggio_step_id'])[1] or headers.id)
+  return type(id) == 'string' and (tonumber(string.sub(id, -5), 16) or 0) % 262144 >= 4
+end
+local function readMessage(text)
+  local isJson, envelope = pcall(cjson.decode, text)
+  envelope = tableIn(isJson and envelope)
+  local headers = tableIn(envelope.headers)
+  local task = tableIn(headers['arpeggio_given_values'])[2] or headers.task
+  local id, retries = type(headers.id) == 'string' and headers.id ~= '' and headers.id or nil, tonumber(headers.retries) or 0
+  if not (retries % 1 == 0 and retries > 0 and retries < 1e9) then retries = 0 end
+  return {
+    text = text, envelope = envelope, headers = headers, id = id, retries = retries,
+    task = type(task) == 'string' and task or nil,
+    attempt = id and id .. '.' .. (retries == 0 and '0' or retries) or '',
+    isRetry = retries > 0 or type(headers['arpeggio_unique']) == 'string' or isLaterAttempt(headers),
+  }
+end
+local function isSentBack(headers, tag)
+  local isYielded = headers['arpeggio_yielded'] == tag
+  local isRequeued = headers.redelivered == true and (isYielded or not headers['arpeggio_deaths'])
+  return isYielded or isRequeued, isRequeued
+end
+local function findField(text, name, pattern)
+  local at = 0
+  while true do
+    at = select(2, string.find(text, name .. '"', at + 1, true))
+    if not at then return end
+    local from, to = string.match(text, '^%s*:%s*()' .. pattern .. '()', at + 1)
+    if from and string.byte(text, at - #name - 1) == 34 then return from, to end
+  end
+end
+local function withField(text, name, json)
+  local from, to = findField(text, name, '"[^"]*"')
+  return from and string.byte(text, to - 2) ~= 92 and string.sub(text, 1, from - 1) .. json .. string.sub(text, to)
+end
+local function withHeader(text, name, value)
+  local json = cjson.encode(value)
+  local replaced = withField(text, name, json)
+  local at = not replaced and findField(text, 'headers', '{')
+  return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
+end
+local CHECK_MS, CHECKED_WORKERS = 200, 20
+local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
+local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
+local function lineOf(key) return base .. 'line$' .. key end
+local function rankOf(score) return math.floor(score / RANK) end
+local function firstIn(set)
+  local first = call('ZRANGE', set, '0', '0', 'WITHSCORES')
+  return first[1], tonumber(first[2])
+end
+local function freePlacesOf(key)
+  if most == 0 or key == NO_KEY then return math.huge end
+  return most - tonumber(call('HGET', running, key) or 0)
+end
+local burstUs = every > 0 and (math.max(1, math.floor(100 * 1000 / every)) - 1) * every or 0
+local function nextStartOf(key)
+  if every == 0 or key == NO_KEY then return 0 end
+  return math.max((tonumber(call('ZSCORE', started, key)) or 0) + every, nowUs - burstUs)
+end
+local function isHeldBack(key)
+  if freePlacesOf(key) <= 0 then return call('ZADD', full, '0', key) end
+  local startUs = nextStartOf(key)
+  return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
+end
+local function seat(set, key, score)
+  if not isHeldBack(key) then call('ZADD', set, 'LT', digits(rankOf(score) * RANK + nextNumber()), key) end
+end
+local function seatAgain(key)
+  local _, score = firstIn(lineOf(key))
+  if score and not call('ZSCORE', newcomers, key) then seat(turns, key, score) end
+end
+local function lineUp(key, mark, score, isBack)
+  local _, firstScore = firstIn(lineOf(key))
+  state.lined = state.lined + call('ZADD', lineOf(key), digits(score), mark)
+  if isBack then
+    call('ZREM', turns, key)
+    call('ZADD', newcomers, 'LT', digits(rankOf(math.min(score, firstScore or score)) * RANK), key)
+  elseif not firstScore or rankOf(score) < rankOf(firstScore) then
+    seat(call('ZSCORE', turns, key) and turns or newcomers, key, score)
+  end
+end
+local function leaveLine(key, mark) state.lined = state.lined - call('ZREM', lineOf(key), mark) end
+local function unseatIfEmpty(key)
+  if call('EXISTS', lineOf(key)) == 1 then return end
+  for _, set in ipairs({newcomers, turns, full, later}) do call('ZREM', set, key) end
+end
+local function isInRound(score)
+  local name = score < RANK and 'roundEnd' or 'roundEnd' .. digits(rankOf(score))
+  return score % RANK <= (state[name] or readField(name)), name
+end
+local function nextSeat()
+  local newKey, newScore = firstIn(newcomers)
+  local oldKey, oldScore = firstIn(turns)
+  if not newKey then return oldKey and turns, oldKey, oldScore end
+  if oldKey then
+    local newRank, oldRank = rankOf(newScore), rankOf(oldScore)
+    local onlyOldIsDue = oldRank == newRank and not isInRound(newScore) and isInRound(oldScore)
+    if oldRank < newRank or onlyOldIsDue then return turns, oldKey, oldScore end
+  end
+  return newcomers, newKey, newScore
+end
+local function noteStart(entry, worker, tag)
+  local key = entry.key
+  call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
+  call('HINCRBY', running, key, '1')
+  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, digits(entry.score) .. '\n' .. worker .. '\n' .. tag) end
+  if every > 0 and key ~= NO_KEY then call('ZADD', started, digits(nextStartOf(key)), key) end
+  if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
+  lines.notedWorker = worker
+end
+local function isHeld(book, tag)
+  return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
+end
+local returners = {}
+local function checkSoon(worker)
+  if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
+end
+local function scoreIfBack(attempt)
+  local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
+  if not score or isHeld(book, tag) then return end
+  checkSoon(worker)
+  return tonumber(score), tag
+end
+local function checkPlaces(worker, left)
+  local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
+  local all, count = call('HGETALL', places), 0
+  for at = 1, #all, 2 do
+    local tag = all[at]
+    if isHeld(book, tag) then
+      count = count + 1
+    else
+      local key, attempt, name = unpack(cjson.decode(all[at + 1]))
+      call('HDEL', places, tag)
+      call('HDEL', taken, attempt)
+      if call('HINCRBY', running, key, '-1') <= 0 then call('HDEL', running, key) end
+      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
+      if name then left(name, book, tag) end
+    end
+  end
+  if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
+end
+local function freePlaces(left)
+  if lines.worker then checkSoon(lines.worker) end
+  for _, worker in ipairs(returners) do checkPlaces(worker, left) end
+  for _, worker in ipairs(call('ZRANGEBYSCORE', workers, '-inf', digits(now - CHECK_MS), 'LIMIT', 0, CHECKED_WORKERS)) do
+    checkPlaces(worker, left)
+  end
+end
+local function seatDue(mostKeys)
+  local limits = most .. ' ' .. digits(every)
+  if state.limits ~= limits then
+    call('HDEL', texts, '')
+    call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
+    call('DEL', full)
+    if every == 0 then call('DEL', started) end
+    state.limits = limits
+  end
+  for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
+    call('ZREM', later, key)
+    seatAgain(key)
+  end
+  if every > 0 then call('ZREMRANGEBYSCORE', started, '-inf', digits(nowUs - every - burstUs)) end
+end
+local AWAY_MS = 5000
+local SCHEDULED_MS = 15000
+local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
+local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
+local function groupOf(name)
+  local text = name and call('HGET', calls, name)
+  return text and cjson.decode(text) or nil
+end
+local function settleGroup(name, group)
+  local waiting, at = group.waiting, group.running and group.running.awayUntil
+  if waiting and not waiting.isLined and not group.running then
+    if waiting.dueAt > now then
+      at = waiting.dueAt
+    else
+      lineUp(group.key, waiting.mark, tonumber(waiting.score))
+      waiting.isLined = true
+    end
+  end
+  if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
+  if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
+end
+local function replaceSurvivor(group, gone)
+  if group.waiting then
+    local set = setOf(group.waiting)
+    if call('EXISTS', setOf(gone)) == 1 then call('ZUNIONSTORE', set, 2, set, setOf(gone)) end
+    return call('DEL', setOf(gone))
+  end
+  local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
+  if not heir[1] then return end
+  state.merged = state.merged - 1
+  local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
+  group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
+end
+local function loseRunning(group)
+  local gone = group.running
+  group.running = nil
+  replaceSurvivor(group, gone)
+end
+local function merge(survivor, mark)
+  call('ZADD', setOf(survivor), digits(tonumber(call('ZSCORE', order, mark)) % RANK), mark)
+  state.merged = state.merged + 1
+end
+local function isSurvivorBack(group, message)
+  local survivor = group and group.running
+  if not survivor or survivor.id ~= message.id or survivor.mark then return false end
+  return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
+end
+local function noteWhere(name, group, where)
+  local survivor = group.running
+  survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
+  settleGroup(name, group)
+end
+local function admitCall(group, entry, unique, isRetry)
+  if group and isRetry then return merge(group.waiting or group.running, entry.mark) end
+  group = group or {key = entry.key}
+  group.keepsLast = unique.keepsLast
+  local waiting = group.waiting
+  if not waiting and group.running and not group.keepsLast then return merge(group.running, entry.mark) end
+  if not waiting then
+    waiting = {mark = entry.mark, score = digits(entry.score), since = now, merged = digits(nextNumber())}
+    group.waiting = waiting
+  else
+    if waiting.isLined then leaveLine(group.key, waiting.mark) end
+    merge(waiting, group.keepsLast and waiting.mark or entry.mark)
+    waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
+    waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
+  end
+  waiting.dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
+  settleGroup(entry.call, group)
+end
+local function noteTaken(entry, book, tag)
+  local group = groupOf(entry.call)
+  if not group then return false end
+  local id, retries = string.match(entry.attempt, '^(.*)%.([^.]*)$')
+  if group.waiting and group.waiting.mark == entry.mark then
+    group.running, group.waiting = {id = id, merged = group.waiting.merged}, nil
+  elseif not (group.running and group.running.mark == entry.mark) then
+    return false
+  end
+  group.running.retries = tonumber(retries) or 0
+  noteWhere(entry.call, group, {book = book, tag = tag})
+  return true
+end
+local function noteLeftWorker(name, book, tag)
+  local group = groupOf(name)
+  local survivor = group and group.running
+  if survivor and survivor.book == book and survivor.tag == tag then noteWhere(name, group, {awayUntil = now + AWAY_MS}) end
+end
+local function leaveGroup(entry)
+  local group = groupOf(entry.call)
+  if not group then return end
+  local waiting, survivor = group.waiting, group.running
+  if waiting and waiting.mark == entry.mark then
+    group.waiting = nil
+    replaceSurvivor(group, waiting)
+  elseif survivor and survivor.mark == entry.mark then
+    loseRunning(group)
+  else
+    if waiting then call('ZREM', setOf(waiting), entry.mark) end
+    if survivor then call('ZREM', setOf(survivor), entry.mark) end
+  end
+  settleGroup(entry.call, group)
+end
+local function endTimers(mostTimers, whereabouts)
+  for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
+    local group = groupOf(name) or {}
+    if group.running and group.running.awayUntil then
+      local forMs = whereabouts(group.running.id)
+      if forMs then group.running.awayUntil = now + forMs else loseRunning(group) end
+    end
+    settleGroup(name, group)
+  end
+end
+local function addEnded(set, outcome)
+  call('HSET', outcomes, set.merged, outcome)
+  call('RPUSH', ended, set.merged)
+end
+local function withoutExpiry(text)
+  local changed = withField(text, 'expires', 'null')
+  return changed and withoutExpiry(changed) or text
+end
+local function nextMerged()
+  while true do
+    local number = call('LINDEX', ended, '0')
+    if not number then return end
+    local set = setOf({merged = number})
+    local mark, arrival = firstIn(set)
+    local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
+    if entry then
+      local outcome, text = call('HGET', outcomes, number) or '', entry.text
+      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'arpeggio_merged', outcome) end
+      return entry, text, function()
+        call('ZREM', set, mark)
+        forget(entry)
+      end
+    elseif mark then
+      call('ZREM', set, mark)
+    else
+      call('LPOP', ended)
+      call('HDEL', outcomes, number)
+    end
+  end
+end
+function lines.endSurvivor(name, id, outcome)
+  local group = groupOf(name)
+  if not (group and group.running and group.running.id == id) then return false end
+  local isAwaited = call('EXISTS', setOf(group.running)) == 1
+  if isAwaited and outcome == nil then return true end
+  call('HDEL', texts, '')
+  if isAwaited and outcome then
+    addEnded(group.running, outcome)
+    group.running = nil
+  else
+    loseRunning(group)
+  end
+  settleGroup(name, group)
+  return false
+end
+local PORTION, PORTION_BYTES = 200, 256 * 1024
+local sorting, schedule
+local function openSchedule()
+local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
+local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'
+local time = redis.call('TIME')
+local now = time[1] * 1000 + time[2] / 1000
+local function whole(number) return string.format('%.0f', math.ceil(number)) end
+local function keysOf(queue) return base .. 'entries:' .. queue, base .. 'due:' .. queue, base .. 'lent:' .. queue end
+local function isOff(queue) return redis.call('SISMEMBER', off, queue) == 1 end
+local function firstOf(key) return tonumber(redis.call('ZRANGE', key, 0, 0, 'WITHSCORES')[2]) or math.huge end
+local function inMs(at) return at == math.huge and -1 or math.max(0, math.ceil(at - now)) end
+local function noteFirst(queue)
+  local _, due, lent = keysOf(queue)
+  local first = firstOf(due)
+  if first < math.huge and isOff(queue) then first = 0 end
+  first = math.min(first, firstOf(lent))
+  if first == math.huge then redis.call('ZREM', queues, queue) else redis.call('ZADD', queues, whole(first), queue) end
+end
+local function named(start)
+  return redis.call('ZRANGEBYLEX', names, '[' .. start .. '\n', '(' .. start .. '\v', 'LIMIT', 0, 200)
+end
+local function placeIn(name) return string.match(name, '\n(%x+)\n([^\n]*)$') end
+local function read(queue, mark)
+  local entry = redis.call('HGET', (keysOf(queue)), mark)
+  if not entry then return end
+  local at = string.find(entry, '\n', 1, true)
+  local head = cjson.decode(string.sub(entry, 1, at - 1))
+  return string.sub(entry, at + 1), head[1], head[2]
+end
+local function remove(queue, mark, name)
+  local entries, due, lent = keysOf(queue)
+  if name then redis.call('ZREM', names, name) end
+  redis.call('HDEL', entries, mark)
+  return redis.call('ZREM', due, mark) + redis.call('ZREM', lent, mark)
+end
+local function drop(queue, mark) return remove(queue, mark, (select(2, read(queue, mark)))) end
+local function markFor(queue, start)
+  for _, name in ipairs(named(start)) do
+    local mark, home = placeIn(name)
+    if home == queue then return mark end
+  end
+  local mark = start
+  repeat mark = string.sub(redis.sha1hex(mark), 1, 12) until redis.call('HEXISTS', (keysOf(queue)), mark) == 0
+  return mark
+end
+local function put(queue, list, start, delayMs, text)
+  local entries, due, lent = keysOf(queue)
+  local mark = markFor(queue, start)
+  local name = start .. '\n' .. mark .. '\n' .. queue
+  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
+  redis.call('ZADD', names, 0, name)
+  redis.call('ZADD', due, whole(now + delayMs), mark)
+  redis.call('ZREM', lent, mark)
+  noteFirst(queue)
+end
+local function giveStartBack(queue)
+  local every = tonumber(string.match(redis.call('HGET', rules, queue) or '', '^%d+ %d+ (%d+)')) or 0
+  local key = rules .. ':next:' .. queue
+  if every > 0 and redis.call('EXISTS', key) == 1 then redis.call('DECRBY', key, whole(every)) end
+end
+local function isRevoked(id)
+  return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
+end
+  return {put = put, isOff = isOff, isRevoked = isRevoked, named = named, now = now}
+end
+local function isScheduled(message, list)
+  local eta = message.id and etaOf(message.headers)
+  if not eta or eta <= now then return false end
+  schedule = schedule or openSchedule()
+  if schedule.isOff(queue) or schedule.isRevoked(message.id) then return false end
+  local copy = list == '' and message.retries .. ' ' .. message.headers.eta or digits(nowUs) .. ' ' .. digits(nextNumber())
+  schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
+  return true
+end
+function lines.admit(text, from)
+  sorting = sorting or cjson.decode(sortingText)
+  local message = readMessage(text)
+  local key = keyOf(message, sorting.key)
+  local unique = message.id and sorting.unique[message.task or false]
+  local name = unique and callOf(message, key, unique.key) or nil
+  local group = groupOf(name)
+  local isSurvivor = isSurvivorBack(group, message)
+  if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
+    return false
+  end
+  local before, tag = scoreIfBack(message.attempt)
+  local hasYielded, isRequeued = false, false
+  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
+  local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
+  entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
   keep(entry, message.id or '?')
   if type(message.headers['arpeggio_merged']) == 'string' then
     local set = {merged = digits(nextNumber())}
@@ -2021,14 +3876,36 @@ local function take(list, text, tag, isMerged)
   taken, bytes = taken + 1, bytes + #text
   if at >= 998 then enterInBook() end
 end
-local MAKE_ROOM_MS = 10000
-local MOST_SKIPPED = 100
-local SKIPPED_BYTES_A_MS, LONGEST_CLOSED_MS = 16384, 10000
-local function suspicionIn(text)
-  local at = string.find(text, '"arpeggio_suspect":', 1, true)
-  if not at then return end
-  local death, atOnce = string.match(text, '^"arpeggio_suspect":%s*%[%d+,%s*"([^"]*)",%s*(%d+)%]', at)
-  if death and redis.call('HEXISTS', worker.deaths, death) == 1 then return death, tonumber(atOnce) end
+function lines.admit(text, from)
+  sorting = sorting or cjson.decode(sortingText)
+  local message = readMessage(text)
+  local key = keyOf(message, sorting.key)
+  local unique = message.id and sorting.unique[message.task or false]
+  local name = unique and callOf(message, key, unique.key) or nil
+  local group = groupOf(name)
+  local isSurvivor = isSurvivorBack(group, message)
+  if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
+    return false
+  end
+  local before, tag = scoreIfBack(message.attempt)
+  local hasYielded, isRequeued = false, false
+  if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
+  local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
+  entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
+  keep(entry, message.id or '?')
+  if type(message.headers['arpeggio_merged']) == 'string' then
+    local set = {merged = digits(nextNumber())}
+    call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
+    addEnded(set, '')
+  elseif name and not isSurvivor then
+    admitCall(group, entry, unique, message.isRetry)
+  else
+    lineUp(key, entry.mark, entry.score, before and not hasYielded)
+    if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
+  end
+  return before ~= nil
 end
 local function makesRoomFor(death)
   local key = worker.deaths .. ':' .. death

@@ -168,6 +168,15 @@ describe.each(['TypeScript', 'Celery'])('the lines, for a worker in %s', (runtim
     expect(served.join(' ')).toBe('a1 b1 a2 a1');
   });
 
+  test('a requeued message keeps its urgency, whichever list it comes back through', async () => {
+    const { send, taker } = await lab({ perKey: { key } });
+    await send(tenants('a1 a2'), 6);
+    const worker = await taker();
+    const [first] = await worker.claim(1);
+    await end(worker, [first!], [{ queue: 'jobs', priority: 0, text: markRequeued(first!.text) ?? '' }]);
+    expect(idsOf(await worker.claim(9))).toBe('a2 a1');
+  });
+
   test.each([
     ['keeps its place in its key, which has had its turn', { perKey: { key } }, 'b1 a1 a2'],
     ['goes behind the others without a key', { unique: [{ task: 'other' }] }, 'a2 b1 a1'],

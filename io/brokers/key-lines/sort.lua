@@ -42,7 +42,8 @@ function lines.admit(text, from)
   if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
   local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
-  entry.score = keepsPlace and before or from.rank * RANK + nextNumber()
+  -- On RabbitMQ, a message may come back through any list of its queue.
+  entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
   keep(entry, message.id or '?')
   if type(message.headers['MERGED_HEADER']) == 'string' then
     local set = {merged = digits(nextNumber())}

@@ -67,8 +67,9 @@ export class MemoryLines {
   admit(text: string, { list, rank }: { readonly list: string; readonly rank: number }, rules: KeyRules): void {
     const message = readMessage(text, rules);
     const isSurvivor = this.calls.isSurvivorBack(message);
-    const back = wayBack(text, message.key, this.turns.placeIfBack(message));
-    const score = back.score ?? rank * RANK + this.turns.nextNumber();
+    const before = this.turns.placeIfBack(message);
+    const back = wayBack(text, message.key, before);
+    const score = back.score ?? (before ? Math.floor(before.score / RANK) : rank) * RANK + this.turns.nextNumber();
     const mark = this.entries.has(message.id) ? `${message.id}\n${this.turns.nextNumber()}` : message.id;
     const entry = { ...message, text, list, score, mark };
     this.entries.set(mark, entry);
