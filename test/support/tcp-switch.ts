@@ -13,8 +13,8 @@ export interface TcpSwitch {
 export async function openTcpSwitch(port: number): Promise<TcpSwitch> {
   let target = port;
   const sockets = new Set<Socket>();
-  const server = createServer((socket) => {
-    const onward = connect(target, '127.0.0.1');
+  const server = createServer({ noDelay: true }, (socket) => {
+    const onward = connect({ port: target, host: '127.0.0.1', noDelay: true });
     for (const [one, other] of [
       [socket, onward],
       [onward, socket],

@@ -41,7 +41,7 @@ class KeyedIntake(RabbitIntake):
         self._own_books = books
         done_seconds = math.ceil(pod.options.get('doneSeconds') or 10)
         self._lined = LinedMessages(books, self._books, screening, done_seconds, self.note_place_free)
-        self._parking = Parking(self._books, orders)
+        self._parking = Parking(self._books, orders, pod, books.incarnation)
         # A connection gets one when one of its queues has lines.
         self._taker: LineTaker | None = None
         self._is_turn_of_rabbitmq = False

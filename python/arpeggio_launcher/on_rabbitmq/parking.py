@@ -19,6 +19,7 @@ from kombu.message import Message
 from ..eta_schedule.entries import text_on_rabbit
 from ..message_origin import origin_of
 from ..orders import Orders
+from ..pod import Pod
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from .book_entries import call_of
@@ -29,6 +30,9 @@ from .message_books import MessageBooks, Verdict, described
 from .subscriptions import Subscriptions
 
 ASK_SECONDS = 0.4
+# One worker at a time parks a queue, so that the order stays. After so long without a word, another one may.
+ALONE_MS = 5000
+PREFETCH_COUNT = 32
 # The key of a message that was sent with a `countdown` to a quorum queue begins with the delay, in bits.
 DELAY = re.compile(r'^(?:[01]\.){28}')
 
@@ -38,7 +42,10 @@ class Parking:
     # What Celery does with a message.
     _handle: Callable[[Message], Any]
 
-    def __init__(self, books: MessageBooks, orders: Orders) -> None:
+    def __init__(self, books: MessageBooks, orders: Orders, pod: Pod, incarnation: str) -> None:
+        self._parker = {'parker': incarnation, 'aloneMs': ALONE_MS, 'exceeds': True}
+        # With solo, what the worker has prefetched waits for the end of a task.
+        self._prefetch_count = 1 if pod.pool_type == 'solo' else PREFETCH_COUNT
         self._books = books
         self._orders = orders
         # In the order of their arrival.
@@ -110,7 +117,7 @@ class Parking:
         for queue in queues:
             self._ask(queue, [], [])
             if self._listens[queue]:
-                self._subscriptions.listen_to_park(queue)
+                self._subscriptions.listen_to_park(queue, self._prefetch_count)
 
     def doubt_acknowledgements(self) -> None:
         """The connection has ended, and RabbitMQ may send again what it was told to forget last."""
@@ -165,7 +172,8 @@ class Parking:
     def _ask(self, queue: str, messages: list[dict[str, Any]], texts: list[str]) -> dict[str, Any]:
         """What has arrived is parked also beyond the bound: to give it back would let others overtake it."""
         news, self._news = self._news, {}
-        request = {'queue': queue, 'exceeds': True, 'maxPriority': self._subscriptions.max_priority_of(queue), **news}
+        most = self._subscriptions.max_priority_of(queue)
+        request = {'queue': queue, **self._parker, **({'maxPriority': most} if most else {}), **news}
         try:
             answer = self._books.park(request, messages, texts)
         except REDIS_ERRORS as error:

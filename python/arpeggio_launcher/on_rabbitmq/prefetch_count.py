@@ -27,7 +27,7 @@ class PrefetchCount(QoS):
         self._subscriptions = subscriptions
         self._most = most
         # Celery before 5.7 begins with less after a lost connection, and raises it as the running tasks end.
-        self._count: int = own.value
+        subscriptions.prefetch_count = own.value
         self._has_kept_more = False
 
     def increment_eventually(self, n: int = 1) -> Any:
@@ -42,11 +42,12 @@ class PrefetchCount(QoS):
 
     def update(self) -> None:
         count = min(self.value, self._most)
-        must_listen_anew = count > self._count or (self._has_kept_more and self.value > self._most)
+        has_grown = count > self._subscriptions.prefetch_count
+        must_listen_anew = has_grown or (self._has_kept_more and self.value > self._most)
         self._has_kept_more, self.prev = False, self.value
-        if count > self._count:
+        if has_grown:
             self.callback(prefetch_count=count)
-            self._count = count
+            self._subscriptions.prefetch_count = count
         if must_listen_anew and not self._subscriptions.is_stopped:
             for queue in list(self._subscriptions.consumer._active_tags):
                 self._subscriptions.leave(queue)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from typing import Any, Callable
 
+from amqp import spec
 from kombu import Consumer, Queue
 from kombu.message import Message
 
@@ -20,6 +21,8 @@ class Subscriptions:
         self._limits = limits
         self._stopped_at: float | None = None
         self._to_park: Queue = None
+        # That of the next subscription.
+        self.prefetch_count = 0
 
     @property
     def is_stopped(self) -> bool:
@@ -56,11 +59,16 @@ class Subscriptions:
         self._stopped_at = None
         return len(consumer._active_tags) > before
 
-    def listen_to_park(self, name: str) -> None:
-        self._to_park = self.consumer._queues.get(name)
+    def listen_to_park(self, name: str, prefetch_count: int) -> None:
+        """Waits for no answer: with greenlets, another one reads from the connection."""
+        consumer = self.consumer
+        if name in consumer._active_tags or name not in consumer._queues:
+            return
+        self._to_park = consumer._queues[name]
         try:
-            if self._to_park:
-                self.consumer._basic_consume(self._to_park, no_ack=False, nowait=True)
+            consumer.channel.send_method(spec.Basic.Qos, 'lBb', (0, prefetch_count, False))
+            consumer._basic_consume(self._to_park, no_ack=False, nowait=True)
+            consumer.channel.send_method(spec.Basic.Qos, 'lBb', (0, self.prefetch_count, False))
         finally:
             self._to_park = None
 
@@ -70,7 +78,7 @@ class Subscriptions:
             return None
         return consume(consumer, queue, *args, **kwargs)
 
-    def max_priority_of(self, name: str) -> int:
+    def max_priority_of(self, name: str) -> int | None:
         queue = self.consumer._queues.get(name)
         most = queue and (queue.max_priority or (queue.queue_arguments or {}).get('x-max-priority'))
-        return most if isinstance(most, int) else 0
+        return most if isinstance(most, int) else None
