@@ -69,10 +69,10 @@ const rows: readonly Row[] = [
     fires: {
       [`arpeggio_queue_oldest_age_seconds{${queue}}`]: '3601x100',
       [`arpeggio_queue_parked{${queue},state="startable"}`]: '5x100',
-      [`arpeggio_queue_parked{${queue},state="blocked"}`]: '0x100',
+      [`arpeggio_queue_parked{${queue},state="blocked"}`]: '5x100',
     },
     silent: {
-      [`arpeggio_queue_oldest_age_seconds{${queue}}`]: '3601x100',
+      [`arpeggio_queue_oldest_age_seconds{${queue}}`]: '3599x100',
       [`arpeggio_queue_parked{${queue},state="blocked"}`]: '5x100',
     },
     labels: ofQueue,

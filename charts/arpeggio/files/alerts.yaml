@@ -19,7 +19,6 @@ groups:
         expr: >-
           max by (namespace, queue) (arpeggio_queue_oldest_age_seconds) > 3600
           unless max by (namespace, queue) (arpeggio_queue_paused) == 1
-          unless max by (namespace, queue) (arpeggio_queue_parked{state="blocked"}) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
