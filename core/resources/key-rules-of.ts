@@ -80,7 +80,7 @@ export const maxParkedSchema = z
   .max(8)
   .regex(/^[1-9][0-9]{0,5}(Ki|Mi|Gi)$/, 'is no size; write 64Mi or 1Gi')
   .describe(
-    `Only for RabbitMQ with perKey or unique: the size of all messages that may wait in Redis for their keys. Further ones stay in RabbitMQ, in their order. The default is ${DEFAULT_PARKED}.`,
+    `With perKey or unique: the size of all parked messages at which further ones stay in RabbitMQ, in their order. On both brokers, Workflows then send no more than to any other queue. The default is ${DEFAULT_PARKED}.`,
   );
 
 export interface KeyedSpec {

@@ -20,7 +20,7 @@ export interface KeyRules {
   readonly everyMs?: number;
   /** By the name of the task. */
   readonly unique: Readonly<Record<string, UniqueRule>>;
-  /** No more messages leave RabbitMQ while the parked ones have so many bytes. */
+  /** No more messages leave RabbitMQ, and Workflows send few, while the parked ones have so many bytes. */
   readonly parkedBytes: number;
 }
 
