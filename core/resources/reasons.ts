@@ -115,6 +115,7 @@ export const taskQueueReasons = {
   KeyNotFound: 'The queue can be used, and none of its many parked tasks has the key that perKey names.',
   ParkedWithoutPool:
     'Tasks are parked in Redis for perKey or unique, and no WorkerPool serves the queue any more. Nobody else finds them there.',
+  SortingFails: 'The operator keeps failing to sort the tasks for perKey or unique, or to return them. See its log.',
   RedisMayEvict:
     'The queue can be used, and a Redis of its connection deletes keys when its memory is full. Set maxmemory-policy to noeviction.',
   KeysEvicted:

@@ -10,6 +10,7 @@ const stillServed: ReadonlySet<string> = new Set<TaskQueueReason>([
   'TakenByWorkers',
   'QueueNameTaken',
   'ParkedWithoutPool',
+  'SortingFails',
 ]);
 
 export function connectionTrouble(queue: QueueSeen): Cause | undefined {

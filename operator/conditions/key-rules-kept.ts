@@ -7,19 +7,24 @@ const MANY_KEYLESS = 20;
 export interface KeyRulesTrouble {
   readonly reason: TaskQueueReason;
   readonly message: string;
+  /** Tasks do not get to a worker. Default: it is only a warning. */
+  readonly stopsTasks?: true;
 }
 
 interface KeyRulesFacts {
   /** Whether a WorkerPool serves the queue. */
   readonly isServed: boolean;
+  /** Whether the operator keeps failing to sort or to return its messages. */
+  readonly isUntended: boolean;
   readonly lines: { readonly parked: number; readonly keyless?: number } | undefined;
 }
 
 /** Why `perKey` or `unique` of a queue does not do what it says. */
 export function findKeyRulesTrouble(
   { perKey, unique = [] }: KeyedSpec,
-  { isServed, lines }: KeyRulesFacts,
+  { isServed, isUntended, lines }: KeyRulesFacts,
 ): KeyRulesTrouble | undefined {
+  if (isUntended) return sortingFails;
   if (perKey === undefined && unique.length === 0) return undefined;
   const { parked = 0, keyless = 0 } = lines ?? {};
   if (!isServed) return parked > 0 ? parkedWithoutPool : withoutPool;
@@ -39,6 +44,15 @@ const withoutPool: KeyRulesTrouble = {
 
 const parkedWithoutPool: KeyRulesTrouble = {
   reason: 'ParkedWithoutPool',
+  stopsTasks: true,
   message:
     'tasks are parked in Redis, where only workers of a WorkerPool find them, and no pool serves the queue: add it to one, or remove perKey and unique, which returns the tasks to the queue',
+};
+
+/** An error of Redis may name a key, so the message does not quote it. */
+const sortingFails: KeyRulesTrouble = {
+  reason: 'SortingFails',
+  stopsTasks: true,
+  message:
+    "the operator keeps failing to sort the tasks for perKey or unique, or to return them to the queue, and its log has the error. Sorting needs Redis 6.2 or later, and an account that may use the keys arp:lines:*",
 };

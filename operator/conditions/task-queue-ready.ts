@@ -65,7 +65,7 @@ export function judgeTaskQueueReady(facts: TaskQueueFacts): Verdict | undefined 
 /** Judges a queue that takes messages. */
 function judgeOpen(facts: TaskQueueFacts): Verdict {
   const { queueName, connection, keyRulesTrouble } = facts;
-  if (keyRulesTrouble?.reason === 'ParkedWithoutPool') return notReady(keyRulesTrouble.reason, keyRulesTrouble.message);
+  if (keyRulesTrouble?.stopsTasks === true) return notReady(keyRulesTrouble.reason, keyRulesTrouble.message);
   if (facts.isPaused === true) {
     const pause = `nothing is taken from ${queueName} of connection ${connection} until spec.paused is false or absent; what runs goes on`;
     return withWarnings({ type: 'Ready', status: 'True', reason: 'Paused', message: pause }, facts);

@@ -10,6 +10,8 @@ export interface DepthReading {
   readonly lines?: ReadonlyMap<string, LinesDepth>;
   /** The same, and also those for which there is no TaskQueue. */
   readonly linedQueues?: ReadonlySet<string>;
+  /** The queues whose messages the operator keeps failing to sort or to return. */
+  readonly untended?: ReadonlySet<string>;
   readonly held: ReadonlyMap<string, number>;
   /** Tasks of workflows whose time has not come, by queue. Absent when unknown. */
   readonly scheduled?: ReadonlyMap<string, number>;
@@ -64,7 +66,8 @@ function isAlike(queue: string, before: DepthReading, after: DepthReading): bool
     const counts = [waiting, held, scheduled, schedule?.counts, dead].map((each) => each?.get(queue));
     return [...counts, full?.has(queue) ?? false, rule?.text, isSoon, JSON.stringify(lines?.get(queue))];
   });
-  return one?.every((value, at) => value === other?.[at]) === true;
+  const isTendedAlike = before.untended?.has(queue) === after.untended?.has(queue);
+  return isTendedAlike && one?.every((value, at) => value === other?.[at]) === true;
 }
 
 /** The queues whose claimed messages differ, by worker or by number. */

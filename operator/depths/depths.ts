@@ -1,3 +1,4 @@
+import { ConnectionBoard } from '../connections/connection-board.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import { changedPods, changedQueues, type DepthReading } from './depth-reading.ts';
 
@@ -11,6 +12,8 @@ export interface DepthChange {
 
 /** The latest reading of each connection's queues. Listeners hear of every reading, and of what it has changed. */
 export class Depths {
+  /** For `untended` of the next reading. */
+  readonly untended = new ConnectionBoard<ReadonlySet<string>>();
   readonly #readings = new Map<string, DepthReading>();
   readonly #listeners = new Set<(change: DepthChange) => void>();
 

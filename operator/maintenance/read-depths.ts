@@ -46,7 +46,7 @@ export const readDepths: Job = (deps) => {
 };
 
 async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthReading> {
-  const { reflectors, engines, objectless, timers, telemetry, ports } = deps;
+  const { reflectors, depths, engines, objectless, timers, telemetry, ports } = deps;
   const { ref } = connection;
   // The engine is asked before the broker. A task that is sent in between is counted twice instead of not at all.
   const [held, scheduled] = objectless.isLoaded(ref) ? [engines.held(ref), engines.scheduled(ref)] : [];
@@ -54,7 +54,7 @@ async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthRea
   const begunAtMs = timers.nowMs();
   const reading = await ports.readDepths(connection, { queues: wireNamesOf(reflectors, ref), podUids, held });
   telemetry?.depthsRead(ref.namespace, (timers.nowMs() - begunAtMs) / 1_000);
-  return { ...reading, ...defined({ scheduled }) };
+  return { ...reading, ...defined({ scheduled, untended: depths.untended.get(ref) }) };
 }
 
 export const findStalledQueues: Job = ({ stalled }) => ({

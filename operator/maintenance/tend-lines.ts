@@ -1,3 +1,4 @@
+import { failureOf } from '../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { keyedQueues } from '../depths/keyed-queues.ts';
 import { namesakeGroup } from '../observed/object-groups.ts';
@@ -11,6 +12,8 @@ const SOONEST_MS = 100;
 /** Redis serves nobody else during a portion. So a pause as long as the portion follows, up to this. */
 const LONGEST_PAUSE_MS = 10;
 const QUEUES_AT_ONCE = 8;
+/** After so many failures in a row, the TaskQueue says so. */
+const MANY_FAILURES = 5;
 
 const failures = {
   tend: 'the messages of a queue with perKey or unique could not be sorted or returned; trying again',
@@ -47,14 +50,16 @@ function isLeft(queue: string, reading: DepthReading, { connection }: JobScope, 
   return namesakes.every(({ metadata: { namespace }, spec }) => {
     const state = deps.connections.get({ namespace, name: spec.connection });
     if (state.state === 'Ready') return state.connection.rulesPlace !== connection.rulesPlace;
-    return state.state !== 'Opening';
+    // A connection that does not work at the moment may lead here, and its workers go by the rules.
+    return failureOf(state)?.reason === 'ConnectionNotFound';
   });
 }
 
 interface Tended {
   dueAtMs: number;
   hasWorkLeft: boolean;
-  hasFailed: boolean;
+  /** Since the last success. */
+  failed: number;
 }
 
 class LinesTender {
@@ -75,6 +80,8 @@ class LinesTender {
     }
     for (const queue of wanted) this.#want(queue, reading.lines?.get(queue)?.unsorted);
     if (this.#queues.size > 0) this.#scope.runWithin(this.#nextInMs());
+    const failing = [...this.#queues].flatMap(([queue, { failed }]) => (failed >= MANY_FAILURES ? queue : []));
+    this.#scope.note(this.#deps.depths.untended, failing.length === 0 ? undefined : new Set(failing));
   }
 
   async run(): Promise<number> {
@@ -96,8 +103,8 @@ class LinesTender {
 
   #want(queue: string, unsorted = 0): void {
     const [tended, nowMs] = [this.#queues.get(queue), this.#deps.timers.nowMs()];
-    if (tended === undefined) this.#queues.set(queue, { dueAtMs: nowMs, hasWorkLeft: false, hasFailed: false });
-    else if (unsorted > 0 && !tended.hasWorkLeft && !tended.hasFailed) tended.dueAtMs = nowMs;
+    if (tended === undefined) this.#queues.set(queue, { dueAtMs: nowMs, hasWorkLeft: false, failed: 0 });
+    else if (unsorted > 0 && !tended.hasWorkLeft && tended.failed === 0) tended.dueAtMs = nowMs;
   }
 
   async #tend(queue: string, tended: Tended): Promise<void> {
@@ -107,10 +114,10 @@ class LinesTender {
       const { hasWorkLeft, nextInMs = EVERY_MS } = await broker.tendLines(queue);
       const pauseMs = Math.min(LONGEST_PAUSE_MS, Math.max(1, timers.nowMs() - begunAtMs));
       const waitMs = hasWorkLeft ? pauseMs : Math.min(EVERY_MS, Math.max(SOONEST_MS, nextInMs));
-      Object.assign(tended, { dueAtMs: timers.nowMs() + waitMs, hasWorkLeft, hasFailed: false });
+      Object.assign(tended, { dueAtMs: timers.nowMs() + waitMs, hasWorkLeft, failed: 0 });
     } catch (err) {
-      if (!tended.hasFailed && !this.#scope.hasEnded()) log.warn({ ...ref, queue, err }, failures.tend);
-      Object.assign(tended, { dueAtMs: timers.nowMs() + EVERY_MS, hasFailed: true });
+      if (tended.failed === 0 && !this.#scope.hasEnded()) log.warn({ ...ref, queue, err }, failures.tend);
+      Object.assign(tended, { dueAtMs: timers.nowMs() + EVERY_MS, failed: tended.failed + 1 });
     }
   }
 

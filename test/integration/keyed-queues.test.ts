@@ -32,7 +32,7 @@ beforeAll(async () => {
   redis = new Redis(lab.redis.url);
   await lab.space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
   [worker] = await Promise.all([
-    lab.startWorker({ queues: 'turns,merging,small', concurrency: 12, podUid: 'pod-2' }),
+    lab.startWorker({ queues: 'turns,merging,plain,small,resting', concurrency: 12, podUid: 'pod-2' }),
     operate(),
   ]);
 });
@@ -63,6 +63,16 @@ async function openQueue(name: string, spec: object, pool: object = { replicas: 
 const step = (queue: string, key: string, gate: string) => ({ task: 'gate', args: [key, gate], queue });
 const messagesOf = (keys: readonly string[], task = 'gate'): string[] =>
   keys.map((key, at) => call(`${key}-${at}`, `["${key}", "open"]`, '{}', { task }));
+const patchQueue = (name: string, spec: object) =>
+  lab.cluster.api.call('PATCH', objectPath('TaskQueue', namespace, name), { spec }, 'application/merge-patch+json');
+
+/** A connection to the same Redis, with a prefix of its own. */
+async function connect(name: string, url = lab.redis.url): Promise<void> {
+  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name }, type: 'arpeggio.dev/connection' };
+  const stringData = { broker: url, results: url, keyPrefix: `${name}:` };
+  await lab.cluster.api.expect('POST', `/api/v1/namespaces/${namespace}/secrets`, { ...secret, stringData });
+}
+
 const times = <T>(count: number, each: T): T[] => Array.from({ length: count }, () => each);
 
 describe.concurrent('a queue with rules by key', () => {
@@ -98,6 +108,17 @@ describe.concurrent('a queue with rules by key', () => {
     await soon(async () => expect(await metrics()).toMatch(/^arpeggio_queue_merged_total\{[^}]*"merging"[^}]*\} 1$/m));
   });
 
+  test('gives a merged step the result of a plain call', async () => {
+    await openQueue('plain', { unique: [{ task: 'gate' }] });
+    await redis.lpush('plain', call('by-delay', '["a", "shared"]', '{}', { task: 'gate' }));
+    await lab.untilCalled('shared');
+    await lab.space.create('Workflow', 'joining', step('plain', 'a', 'shared'));
+    await untilQueue('plain', { parked: 1, merged: 1 });
+    lab.open('shared');
+    expect(await lab.untilState('joining', 'Succeeded')).toMatchObject({ result: 'shared' });
+    expect(lab.calls('shared')).toHaveLength(1);
+  });
+
   test('lets a small run pass those of a loud key', async () => {
     await openQueue('small', mutex);
     const site = await siteIn(lab, namespace, redis);
@@ -130,15 +151,31 @@ describe.concurrent('a queue with rules by key', () => {
     );
     const broker = new RedisBroker({ client: redis, prefix: '' });
     expect(await broker.find('cold', new Set(['c-1', 'a-500', 'gone']))).toEqual(new Set(['c-1', 'a-500']));
-    const spec = { perKey: null, unique: null };
-    await lab.cluster.api.call(
-      'PATCH',
-      objectPath('TaskQueue', namespace, 'cold'),
-      { spec },
-      'application/merge-patch+json',
-    );
+    await patchQueue('cold', { perKey: null, unique: null });
     await soon(async () => expect(await redis.keys('arp:lines:cold*')).toEqual([]));
     expect((await redis.lrange('cold', 0, -1)).toReversed()).toEqual([...calm, ...others]);
+  });
+
+  test.each([
+    { name: 'renamed', spec: { queueName: 'other-name' } },
+    { name: 'moved', spec: { connection: 'elsewhere' } },
+  ])('returns its parked tasks to the old place, and names that, when it is $name', async ({ name, spec }) => {
+    if (spec.connection !== undefined) await connect(spec.connection);
+    await openQueue(name, mutex);
+    const messages = messagesOf(times(250, 'a'));
+    await redis.lpush(name, ...messages);
+    await untilQueue(name, { parked: 250 });
+    await patchQueue(name, spec);
+    await soon(async () => expect((await redis.lrange(name, 0, -1)).toReversed()).toEqual(messages));
+    await untilQueue(name, { parked: 0, movedFrom: [{ queueName: name, waiting: 250 }] });
+  });
+
+  test('is not ready while its messages cannot be sorted', async () => {
+    await openQueue('faulty', mutex);
+    await redis.set('arp:lines:faulty$workers', 'no sorted set');
+    expect(await untilReason('TaskQueue', 'faulty', 'SortingFails')).toMatchObject({ status: 'False' });
+    await redis.del('arp:lines:faulty$workers');
+    await untilReason('TaskQueue', 'faulty', 'Ready');
   });
 
   test('says that a pool has too old workers, and starts no further pods for them', async () => {
@@ -168,9 +205,7 @@ describe.concurrent('a queue with rules by key', () => {
 
 test('parked tasks are named without a pool, and return when their TaskQueue goes while no operator runs', async () => {
   const { api } = lab.cluster;
-  const stringData = { broker: lab.redis.url, results: lab.redis.url, keyPrefix: 'lone:' };
-  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'lone' }, type: 'arpeggio.dev/connection' };
-  await api.expect('POST', `/api/v1/namespaces/${namespace}/secrets`, { ...secret, stringData });
+  await connect('lone');
   await lab.space.create('TaskQueue', 'lone', { connection: 'lone', perKey: { key: 'kwargs.tenant' } });
   await untilReason('TaskQueue', 'lone', 'KeyRulesNotKept');
   const messages = messagesOf(times(450, 'a'));

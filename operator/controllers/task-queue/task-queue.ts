@@ -163,12 +163,13 @@ function readFactsOf(
   { depths, reflectors }: Pick<ControllerDeps, 'depths' | 'reflectors'>,
 ): Pick<TaskQueueFacts, 'isFull' | 'priorityLists' | 'keyRulesTrouble'> {
   const [ref, queueName] = [{ namespace: queue.metadata.namespace, name: queue.spec.connection }, wireNameOf(queue)];
-  const { full, lists, lines } = depths.get(ref) ?? {};
-  const isServed = isServedByPool(reflectors, { ref, queueName });
+  const { full, lists, lines, untended } = depths.get(ref) ?? {};
+  const [isServed, isUntended] = [isServedByPool(reflectors, { ref, queueName }), untended?.has(queueName) === true];
+  const keyRulesTrouble = findKeyRulesTrouble(queue.spec, { isServed, isUntended, lines: lines?.get(queueName) });
   return {
     isFull: full?.has(queueName) ?? false,
     priorityLists: lists?.get(queueName) ?? [],
-    ...defined({ keyRulesTrouble: findKeyRulesTrouble(queue.spec, { isServed, lines: lines?.get(queueName) }) }),
+    ...defined({ keyRulesTrouble }),
   };
 }
 

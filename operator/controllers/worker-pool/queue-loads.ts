@@ -36,8 +36,9 @@ function limited(queue: string, load: QueueLoad, { reading, tasksPerSlotOf }: Lo
   if (rules.byKey === undefined) return startingSoon(load, rules, stored.nextInMs);
   const byKey = startingByKey(load, { rules: rules.byKey, lines, tasksPerSlot: tasksPerSlotOf(queue) });
   const soon = startingSoon(byKey, rules, stored.nextInMs);
-  // Merged messages pass the limits of their queue.
-  return lines?.hasMerged === true ? { ...soon, waiting: Math.max(1, soon.waiting) } : soon;
+  // Merged messages pass the limits of their queue. A worker also sorts what the operator cannot.
+  const needsOne = lines?.hasMerged === true || (load.waiting > 0 && reading.untended?.has(queue) === true);
+  return needsOne ? { ...soon, waiting: Math.max(1, soon.waiting) } : soon;
 }
 
 /** How many expected tasks the rules of a queue let begin at once. They may all have one key. */

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
@@ -8,6 +8,9 @@ import { findDemand, findRooms, type DemandSources } from '#operator/controllers
 import type { DepthReading } from '#operator/depths/depth-reading.ts';
 import { linesFactsOf } from '#operator/depths/keyed-queues.ts';
 import { StalledQueues } from '#operator/depths/stalled-queues.ts';
+import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
+import { tendLines } from '#operator/maintenance/tend-lines.ts';
+import { namesakeGroup } from '#operator/observed/object-groups.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { hasTooOldWorkers } from '#operator/observed/too-old-workers.ts';
 
@@ -87,6 +90,12 @@ describe('the demand of a queue with rules by key', () => {
     ]);
   });
 
+  test('is one task while the operator cannot sort', () => {
+    const [own, sources] = [poolOf('a'), sourcesOf({})];
+    const reading = { ...sources.reading, untended: new Set(['q']) };
+    expect(findDemand(own, [own], { ...sources, reading })).toMatchObject({ waiting: 1 });
+  });
+
   test('counts expected tasks as those of one key', () => {
     const own = poolOf('a');
     expect([...findRooms(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([{ elsewhere: 0, most: 1 }]);
@@ -108,6 +117,24 @@ test.each([
   [46, false],
 ])('with %i parked tasks without a key, it is %s that runs may send more to get turns', (keyless, takesTurns) => {
   expect(linesFactsOf(readingOf({ lines: { keyless } })).get('q')).toMatchObject({ takesTurns });
+});
+
+test.each([
+  { why: 'works and leads here', state: { state: 'Ready', connection: { rulesPlace: 'here' } }, stay: true },
+  { why: 'works and leads elsewhere', state: { state: 'Ready', connection: { rulesPlace: 'there' } }, stay: false },
+  { why: 'is away for a moment', state: { state: 'Failed', failure: { reason: 'BrokerUnreachable' } }, stay: true },
+  { why: 'does not exist', state: { state: 'Failed', failure: { reason: 'ConnectionNotFound' } }, stay: false },
+])('it is $stay that the rules of a TaskQueue on another connection stay, if that $why', ({ state, stay }) => {
+  const namesake = { metadata: { namespace: 'other', name: 'q' }, spec: { connection: 'arpeggio' } };
+  const taskQueues = { group: (group: string) => (group === namesakeGroup('q') ? [namesake] : []) };
+  const reflectors = { taskQueues, workerPools: { group: () => [] } };
+  const deps = { reflectors, connections: { get: () => state }, depths: {} } as unknown as JobDeps;
+  const attempt = vi.fn();
+  const scope = { connection: { ref, rulesPlace: 'here' }, attempt, note: vi.fn() } as unknown as JobScope;
+  const reading = { ...readingOf({}), waiting: new Map(), linedQueues: new Set(['q']) };
+  const work = tendLines(deps, () => [])?.onConnection?.(scope);
+  work?.see?.({ ref, reading, queues: new Set(), podUids: new Set() });
+  expect(attempt).toHaveBeenCalledTimes(stay ? 0 : 1);
 });
 
 describe('the workers of a pool are too old', () => {
