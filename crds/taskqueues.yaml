@@ -375,7 +375,7 @@ spec:
                   type: string
                   maxLength: 8
                   pattern: ^[1-9][0-9]{0,5}(Ki|Mi|Gi)$
-                  description: 'Only for RabbitMQ with perKey or unique: the size of all messages that may wait in Redis for their keys. Further ones stay in RabbitMQ, in their order. The default is 192Mi.'
+                  description: 'With perKey or unique: the size of all parked messages at which further ones stay in RabbitMQ, in their order. On both brokers, Workflows then send no more than to any other queue. The default is 192Mi.'
                   nullable: true
                 etaWaitsIn:
                   description: 'Where a message waits for its eta or countdown. Redis, the default: in a schedule, where it needs no pod. Worker: in the memory of a worker, as in Celery, where it passes paused and rateLimit. A change to Worker returns all scheduled messages to the queue.'

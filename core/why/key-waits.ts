@@ -28,12 +28,12 @@ function rulesOf({ metadata, spec: { perKey, unique = [] } }: QueueSeen): Cause 
   return { cause: 'EqualCall', sentence: `by unique of TaskQueue ${metadata.name}, ${equal}`, command };
 }
 
-/** What holds one parked task. Undefined if it needs nothing but a worker. */
+/** The rule that holds one parked task. Undefined if none does. */
 export function holdOf(
   { reason, survivor }: Parked,
   queue: { readonly namespace: string; readonly name: string },
 ): Omit<Cause, 'sentence'> | undefined {
-  if (reason === 'Turn' || reason === 'Outcome') return undefined;
+  if (['Turn', 'Outcome', 'Suspended'].includes(reason)) return undefined;
   if (reason === 'MaxInFlight' || reason === 'RateLimit')
     return { cause: 'KeyLimit', command: pluginCommand('keys', queue) };
   if (survivor === undefined) return { cause: 'EqualCall' };

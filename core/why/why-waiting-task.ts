@@ -28,6 +28,7 @@ function withQueue(
   // No further pod helps a task that its key holds.
   const hold = parked && holdOf(parked, { namespace, name: queue });
   if (hold !== undefined) return { ...hold, sentence: place };
-  if (why?.cause === undefined || scheduled === true) return { sentence: place };
+  const waitsForNoWorker = scheduled === true || parked?.reason === 'Suspended';
+  if (why?.cause === undefined || waitsForNoWorker) return { sentence: place };
   return { ...why, sentence: `${place}; ${why.sentence}` };
 }

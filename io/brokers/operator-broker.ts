@@ -76,6 +76,8 @@ export interface OperatorBroker extends Pick<
    * queue with such rules that a WorkerPool serves, it is called about every second, and again at once while work is left.
    */
   tendLines(queue: string): Promise<Pick<LinesReading, 'hasWorkLeft' | 'nextInMs'>>;
+  /** Keeps those of the messages that are parked from their turns, for so long. With 0 they go back to their places. */
+  readonly setAside?: (queue: string, ids: ReadonlySet<string>, forMs: number) => Promise<void>;
   /**
    * Listens for Celery workers that shut down: they finish their running tasks, but answer no more requests. Returns a
    * function that ends this.

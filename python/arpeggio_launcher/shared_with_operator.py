@@ -471,6 +471,32 @@ function lines.endSurvivor(name, id, outcome)
   settleGroup(name, group)
   return false
 end
+local aside = base .. 'aside'
+local function placeOf(entry)
+  if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end
+  local waiting = (groupOf(entry.call) or {}).waiting
+  if waiting and waiting.mark == entry.mark and waiting.isLined then return tonumber(waiting.score), waiting end
+end
+function lines.setAside(mark, forMs)
+  if not call('ZSCORE', aside, mark) then
+    local entry = entryOf(mark)
+    local score, survivor = placeOf(entry)
+    if not (score and call('ZSCORE', lineOf(entry.key), mark)) or survivor and call('EXISTS', setOf(survivor)) == 1 then return end
+    leaveLine(entry.key, mark)
+    unseatIfEmpty(entry.key)
+  end
+  call('ZADD', aside, digits(now + forMs), mark)
+end
+function lines.putBack(mark)
+  local entry = call('ZREM', aside, mark) == 1 and entryOf(mark)
+  local score = entry and placeOf(entry)
+  if score then lineUp(entry.key, mark, score) end
+end
+function lines.putBackDue(mostMarks)
+  local marks = call('ZRANGEBYSCORE', aside, '-inf', digits(now), 'LIMIT', 0, mostMarks)
+  for _, mark in ipairs(marks) do lines.putBack(mark) end
+  return #marks == mostMarks
+end
 local PORTION, PORTION_BYTES = 200, 256 * 1024
 local sorting, schedule
 local function openSchedule()
@@ -593,6 +619,7 @@ local function sortList(list, from, length)
 end
 local function remove(entry)
   leaveLine(entry.key, entry.mark)
+  call('ZREM', aside, entry.mark)
   leaveGroup(entry)
   forget(entry)
   unseatIfEmpty(entry.key)
@@ -618,7 +645,7 @@ end
 local function removeAll()
   nextMerged()
   for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
-  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
+  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes, aside)
   call('SREM', prefix .. 'arp:lined', queue)
   lines.isRemoved = true
 end

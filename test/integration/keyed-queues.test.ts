@@ -95,6 +95,23 @@ describe.concurrent('a queue with rules by key', () => {
     expect(lab.calls('loud')).toHaveLength(1);
   });
 
+  test('lets the parked steps of a suspended Workflow wait until it is resumed, while their key goes on', async () => {
+    await openQueue('resting', mutex);
+    const group = [step('resting', 'a', 'first'), ...times(50, step('resting', 'a', 'rest'))];
+    await lab.space.create('Workflow', 'resting', { group });
+    await lab.untilCalled('first');
+    await untilQueue('resting', { parked: 50 });
+    await lab.patch('resting', { suspend: true });
+    await soon(async () => expect(await redis.zcard('arp:lines:resting$aside')).toBe(50));
+    for (const gate of ['first', 'rest', 'beside']) lab.open(gate);
+    await lab.space.create('Workflow', 'beside', step('resting', 'a', 'beside'));
+    await lab.untilState('beside', 'Succeeded');
+    expect(lab.calls('rest')).toEqual([]);
+    await lab.patch('resting', { suspend: false });
+    await lab.untilState('resting', 'Succeeded');
+    expect(lab.calls('rest')).toHaveLength(50);
+  });
+
   test('gives a merged step the result of its survivor, and counts it', async () => {
     await openQueue('merging', { unique: [{ task: 'gate' }] });
     await lab.space.create('Workflow', 'survivor', step('merging', 'a', 'equal'));

@@ -46,6 +46,7 @@ const parkedWords: Readonly<Record<Parked['reason'], (parked: Parked) => string>
   Debounce: (parked) => `for its debounce, which ends in ${soonest(parked)}`,
   EqualTask: ({ survivor = '' }) => `for the end of the equal task ${survivor}`,
   Merged: ({ survivor = '' }) => `for the outcome of task ${survivor}, into which it is merged`,
+  Suspended: () => 'until its Workflow is resumed',
   Outcome: () => 'for a worker to store the outcome of the task into which it is merged',
 };
 
@@ -57,6 +58,7 @@ export function parkedText(parked: Parked): string {
 
 function aheadOfParked(parked: Parked): string {
   if (parked.ahead !== undefined) return `${numberText(parked.ahead)} of ${keyText(parked)}`;
+  if (parked.reason === 'Suspended') return 'its Workflow is suspended';
   if (parked.reason === 'Debounce') return 'its debounce';
   return `${parked.reason === 'EqualTask' ? 'the equal task' : 'merged into'} ${parked.survivor ?? 'a task that has ended'}`;
 }

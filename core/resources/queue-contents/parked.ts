@@ -17,9 +17,9 @@ const keyFields = {
 export const parkedSchema = z
   .strictObject({
     reason: z
-      .enum(['Turn', 'MaxInFlight', 'RateLimit', 'Debounce', 'EqualTask', 'Merged', 'Outcome'])
+      .enum(['Turn', 'MaxInFlight', 'RateLimit', 'Debounce', 'EqualTask', 'Merged', 'Outcome', 'Suspended'])
       .describe(
-        'Turn: no limit of its key holds it. MaxInFlight and RateLimit: that limit of perKey does. Debounce: it waits for quiet. EqualTask: it begins after the survivor. Merged: it gets the outcome of the survivor. Outcome: the survivor has ended, and a worker has to store that for this task.',
+        'Turn: no limit of its key holds it. MaxInFlight and RateLimit: that limit of perKey does. Debounce: it waits for quiet. EqualTask: it begins after the survivor. Merged: it gets the outcome of the survivor. Outcome: the survivor has ended, and a worker has to store that for this task. Suspended: its Workflow is.',
       ),
     ...keyFields,
     ahead: count().describe('How many tasks of its key begin before it.').exactOptional(),

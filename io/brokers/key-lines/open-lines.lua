@@ -10,6 +10,7 @@
 --   parker       names who moves the messages of RabbitMQ here. It expires by itself
 --   newcomers, turns, full, later, started, running, taken, workers, places$<worker>   see `turns.lua`
 --   calls, timers, merged$<number>, ended, outcomes                                    see `unique.lua`
+--   aside                                                                              see `aside.lua`
 -- A key is `=` and its text, the empty text for messages without one, or `?` for those that cannot be read.
 -- The set `BrokerKeys.linedQueues` has the queues for which any of this exists.
 
@@ -84,6 +85,7 @@ local function openLines(prefix, queue, rule, time)
 --include read-message.lua
 --include turns.lua
 --include unique.lua
+--include aside.lua
 --include sort.lua
 --include hand-out.lua
 

@@ -44,6 +44,11 @@ export class RedisLines {
     return new Set(await this.#byId(queue, 'Discard', [...ids]));
   }
 
+  /** See `OperatorBroker.setAside`. */
+  async setAside(queue: string, ids: Iterable<string>, forMs: number): Promise<void> {
+    await this.#byId(queue, forMs, [...ids]);
+  }
+
   /** May be repeated after an error. */
   async endSurvivor({ header, id, outcome }: SurvivorEnd): Promise<void> {
     const { client, prefix } = this.#options;
@@ -53,7 +58,7 @@ export class RedisLines {
     else if ((await say('Ended')) === 'Wanted') await say('Outcome', outcome());
   }
 
-  async #byId(queue: string, todo: 'Find' | 'Discard', ids: readonly string[]): Promise<readonly string[]> {
+  async #byId(queue: string, todo: 'Find' | 'Discard' | number, ids: readonly string[]): Promise<readonly string[]> {
     const { client, prefix } = this.#options;
     const found: string[] = [];
     // Most queues have no lines.

@@ -77,6 +77,7 @@ end
 
 local function remove(entry)
   leaveLine(entry.key, entry.mark)
+  call('ZREM', aside, entry.mark)
   leaveGroup(entry)
   forget(entry)
   unseatIfEmpty(entry.key)
@@ -108,7 +109,7 @@ local function removeAll()
   -- It removes the sets of messages that were withdrawn after their survivor had ended.
   nextMerged()
   for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
-  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes)
+  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes, aside)
   call('SREM', prefix .. 'LINED_QUEUES_KEY', queue)
   lines.isRemoved = true
 end

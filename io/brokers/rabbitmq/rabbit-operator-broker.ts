@@ -92,6 +92,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     retire: (podUid, end, upTo) => thenSend(books.retire(podUid, end, upTo)),
     takeBack: (podUid) => thenSend(books.takeBack(podUid)),
     readDepths: (wanted) => readDepths({ ...options, left, queues, parking }, wanted),
+    setAside: async (queue, ids, forMs) => books.setAside?.(queue, ids, forMs),
     tendLines: (queue) => parking.tend(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     prepare: (wish) => queues.make(wish),

@@ -82,6 +82,7 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
       const depths = withCelery(read, await holdings.count(own, Date.now()));
       return { ...depths, schedule: scheduled, unread: unreadOf(depths.lists, lists) };
     },
+    setAside: (queue, ids, forMs) => new RedisLines({ client, prefix, lists }).setAside(queue, ids, forMs),
     tendLines: (queue) => new RedisLines({ client, prefix, lists }).tend(queue, SOON_MS),
     hearShutdowns: ({ left, missed, refused = () => undefined }) =>
       hearShutdownNotices({ openSubscriber, db, prefix, left, missed, refused }),

@@ -183,6 +183,7 @@ export class RunDriver {
     try {
       while (this.#mayGoOn()) {
         this.#scheduled = false;
+        if (this.#alarm.suspension.isResumed) await this.#alarm.suspension.pursue();
         await this.#turn();
         if (this.#pace.rests(this.run.view.state.slots.length / slotBytes)) break;
       }

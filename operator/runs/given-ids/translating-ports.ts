@@ -110,6 +110,7 @@ function translatingBroker(broker: RunBroker, ids: GivenIds): RunBroker {
       ids.isEmpty ? broker.find(queue, some) : among(some, broker.find(queue, new Set([...some].map(onWire)))),
     withdraw: (queue, some) =>
       ids.isEmpty ? broker.withdraw(queue, some) : among(some, broker.withdraw(queue, withBoth(some))),
+    setAside: async (queue, some, forMs) => broker.setAside?.(queue, new Set([...some].map(onWire)), forMs),
     revoke: (some) => broker.revoke(ids.isEmpty ? some : withBoth(some)),
     ask: (some) => {
       if (ids.isEmpty) return broker.ask(some);

@@ -2,6 +2,7 @@ import { tickMs } from '#core/workflow/state/slots.ts';
 import { endOverdue } from './bounds.ts';
 import { Cancellation } from './cancellation.ts';
 import { OwnObservations } from './own-observations.ts';
+import { Suspension } from './suspension.ts';
 import type { DrivenRun } from '../run/driven-run.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { StoreClock } from '../ports/store-clock.ts';
@@ -26,6 +27,7 @@ export class RunAlarm {
   readonly #driver: DrivenRun;
   readonly #ports: AlarmPorts;
   readonly #cancellation: Cancellation;
+  readonly suspension: Suspension;
   readonly #ofCancel: OwnObservations;
   readonly #ofLimits: OwnObservations;
   #takeBack: () => void = () => undefined;
@@ -37,6 +39,7 @@ export class RunAlarm {
     this.#ofCancel = new OwnObservations(driver);
     this.#ofLimits = new OwnObservations(driver);
     this.#cancellation = new Cancellation(this.#ofCancel, ports);
+    this.suspension = new Suspension(driver, ports);
   }
 
   /** Does what is due by now and sets the alarm for what comes next. */
@@ -48,6 +51,7 @@ export class RunAlarm {
     const waits = [
       isStopping && this.#ofCancel.areDecided ? await this.#cancellation.pursue() : undefined,
       this.#ofLimits.areDecided ? await endOverdue(this.#ofLimits, this.#ports) : undefined,
+      this.suspension.isNeeded ? await this.suspension.pursue() : undefined,
       this.#untilTicks(evaluation.nextDueTicks),
       this.#untilDeadline(),
     ].filter((wait) => wait !== undefined);

@@ -129,3 +129,19 @@ test('of many failures with different errors, the latest are named and the rest 
   expect(out.match(/Note +workflow/g)).toHaveLength(11);
   expect(out).toContain('workflow/r10: e10; besides, 19 runs failed with other errors');
 });
+
+test('tasks that their keys hold are counted, and are no fault, also for somebody who may not see the keys', async () => {
+  const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: '' }];
+  const queue = {
+    metadata: { name: 'reports', namespace: 'ml' },
+    spec: { connection: 'arpeggio', perKey: { key: 'kwargs.tenant', maxInFlight: 2 } },
+    status: { conditions, waiting: 9, parked: 9, startable: 2 },
+  };
+  const answer = ({ path }: KubeRequest): object => {
+    if (/apiservices|reviews|backlogs/.test(path)) throw new KubeError('Forbidden', 'you may not');
+    return listOf(path.endsWith('/taskqueues') ? [queue] : []);
+  };
+  expect((await performed(examine, { answer })).out).toMatch(
+    /Good +queue\/reports: 7 tasks wait.*perKey of TaskQueue reports lets 2 tasks of a key run at once/,
+  );
+});

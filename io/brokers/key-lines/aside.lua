@@ -1,0 +1,39 @@
+-- The part of `open-lines.lua` that keeps the messages of suspended Workflows from their turns. Workflows park thousands
+-- of steps, so sending no more would stop nothing.
+--
+--   aside   a sorted set: marks that have left their line, by the millisecond at which they go back to their place in it.
+--           The operator renews that time, so nothing stays here for a run that it no longer drives
+
+local aside = base .. 'aside'
+
+-- The score in its line of a message that waits for nothing but its turn, and its `waiting` if it is a survivor.
+local function placeOf(entry)
+  if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end
+  local waiting = (groupOf(entry.call) or {}).waiting
+  if waiting and waiting.mark == entry.mark and waiting.isLined then return tonumber(waiting.score), waiting end
+end
+
+-- A survivor for which others wait stays in its line, and an equal call that comes later puts it back there.
+function lines.setAside(mark, forMs)
+  if not call('ZSCORE', aside, mark) then
+    local entry = entryOf(mark)
+    local score, survivor = placeOf(entry)
+    if not (score and call('ZSCORE', lineOf(entry.key), mark)) or survivor and call('EXISTS', setOf(survivor)) == 1 then return end
+    leaveLine(entry.key, mark)
+    unseatIfEmpty(entry.key)
+  end
+  call('ZADD', aside, digits(now + forMs), mark)
+end
+
+function lines.putBack(mark)
+  local entry = call('ZREM', aside, mark) == 1 and entryOf(mark)
+  local score = entry and placeOf(entry)
+  if score then lineUp(entry.key, mark, score) end
+end
+
+-- Puts back so many at most whose time is over. Returns whether there may be more.
+function lines.putBackDue(mostMarks)
+  local marks = call('ZRANGEBYSCORE', aside, '-inf', digits(now), 'LIMIT', 0, mostMarks)
+  for _, mark in ipairs(marks) do lines.putBack(mark) end
+  return #marks == mostMarks
+end
