@@ -4,9 +4,6 @@ import type { LinesFacts } from '#core/workflow/decide/share-window.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import type { DepthReading } from './depth-reading.ts';
 
-/** Tasks without a key share one line. A wide run of them gains no turns there, and would stand in front of all others. */
-const MANY_KEYLESS = 16;
-
 /** Many parts ask about each reading. */
 const parsed = new WeakMap<ReadonlyMap<string, StoredRules>, ReadonlyMap<string, KeyRules>>();
 
@@ -38,8 +35,7 @@ export function linesFactsOf(
   const facts = new Map<string, LinesFacts>();
   for (const [queue, { parked, isFull = false, keyless = 0 }] of reading.lines ?? []) {
     const [rules, unsorted] = [keyedQueues(reading).get(queue), (reading.waiting.get(queue) ?? parked) - parked];
-    const takesTurns = rules?.key !== undefined && keyless < MANY_KEYLESS;
-    if (rules !== undefined) facts.set(queue, { takesTurns, isFull, unsorted });
+    if (rules !== undefined) facts.set(queue, { takesTurns: rules.key !== undefined, isFull, unsorted, keyless });
   }
   return facts;
 }

@@ -51,6 +51,8 @@ export interface LinesFacts {
   readonly isFull: boolean;
   /** The messages that are not parked yet. */
   readonly unsorted: number;
+  /** The parked messages without a key that can be read. */
+  readonly keyless: number;
 }
 
 /** So many messages of a queue may wait for their keys. Each costs Redis its size, and each sweep looks for it. */

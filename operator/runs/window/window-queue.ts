@@ -18,6 +18,8 @@ const priorities = [9, 8, 7, 6, 5, 4, 3, 2, 1, 0] as const;
 
 /** How many messages of others may wait that runs of this engine overtake. A reading of the broker may also be late. */
 const MOST_STRANGERS = 16;
+/** So many parked tasks without a key are not those of a wide run. */
+const FEW_KEYLESS = 16;
 
 /** Tasks are long if fewer than those that wait end within this time. */
 const SLOW_MS = 1_000;
@@ -198,9 +200,12 @@ export class WindowQueue {
           dealt.push(this.#reserve(bid, places, now.nowMs));
       }
     };
-    share(roomInLines(facts, { ...lines, unsorted: lines.unsorted + this.#grantedSince + this.#grantedBefore }));
+    const known = { ...lines, unsorted: lines.unsorted + this.#grantedSince + this.#grantedBefore };
+    // A wide run without keys gains no turns, and would stand in front of all other tasks without one.
+    share(roomInLines(facts, lines.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
     const usual = (now.slots ?? 0) + allowedUnclaimed(facts);
-    share(roomOf(facts), (part) => heldBy(part) < usual + (part.run === guestsInWindow ? mostParked : 0));
+    const hasLittle = (part: Part): boolean => heldBy(part) < usual + (part.run === guestsInWindow ? mostParked : 0);
+    share(Math.max(roomOf(facts), roomInLines(facts, known)), hasLittle);
     return dealt;
   }
 

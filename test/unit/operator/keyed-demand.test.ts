@@ -6,7 +6,6 @@ import { rulesText } from '#core/traffic/traffic-rules.ts';
 import type { LinesDepth } from '#io/brokers/broker-depths.ts';
 import { findDemand, findRooms, type DemandSources } from '#operator/controllers/worker-pool/pool-demand.ts';
 import type { DepthReading } from '#operator/depths/depth-reading.ts';
-import { linesFactsOf } from '#operator/depths/keyed-queues.ts';
 import { StalledQueues } from '#operator/depths/stalled-queues.ts';
 import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
 import { tendLines } from '#operator/maintenance/tend-lines.ts';
@@ -110,13 +109,6 @@ test.each([
   const stalled = new StalledQueues(() => nowMs);
   for (nowMs of [0, 60_000]) stalled.note(ref, readingOf({ lines: { unsorted: 0, startable } }));
   expect(stalled.isStalled({ ref, queueName: 'q' })).toBe(isStalled);
-});
-
-test.each([
-  [1, true],
-  [46, false],
-])('with %i parked tasks without a key, it is %s that runs may send more to get turns', (keyless, takesTurns) => {
-  expect(linesFactsOf(readingOf({ lines: { keyless } })).get('q')).toMatchObject({ takesTurns });
 });
 
 test.each([

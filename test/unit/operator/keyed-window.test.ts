@@ -7,7 +7,7 @@ import { HandClock } from '../../support/hand-clock.ts';
 /** Ten slots, so the usual window has 46 messages. */
 function openWindow(lines: Partial<LinesFacts>) {
   const window = new Window({ clock: new HandClock(), capacityOf: () => 10, onRoom: () => undefined });
-  window.noteLines(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, ...lines }]]));
+  window.noteLines(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 0, ...lines }]]));
   const take = (run: string, count: number): number => {
     window.request(run, new Map([['q', new Map([[usualPriority, count]])]]));
     return window.grant(run, 'q', usualPriority, Infinity);
@@ -38,6 +38,14 @@ test('keys get their turns also if all tasks can begin, and a first portion show
   const { take, fill } = openWindow({});
   expect([take('a', 5_046), take('a', 5_000)]).toEqual([46, 0]);
   expect(fill('a', 5_000, 5_000)).toBe(5_000);
+});
+
+test('a wide run without keys has the usual window, and other runs get in beside thousands that can begin', () => {
+  expect(openWindow({ keyless: 46 }).fill('a', 5_000, 5_000)).toBe(46);
+  const { window, fill } = openWindow({});
+  fill('loud', 5_000, 5_000);
+  window.noteLines(new Map([['q', { takesTurns: true, isFull: false, unsorted: 0, keyless: 46 }]]));
+  expect(fill('quiet', 3, 5_000)).toBe(3);
 });
 
 test('with unique alone, only tasks that cannot begin widen the window', () => {
