@@ -1,3 +1,4 @@
+import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 
@@ -21,14 +22,14 @@ interface KeyRulesFacts {
 
 /** Why `perKey` or `unique` of a queue does not do what it says. */
 export function findKeyRulesTrouble(
-  { perKey, unique = [] }: KeyedSpec,
+  spec: KeyedSpec,
   { isServed, isUntended, lines }: KeyRulesFacts,
 ): KeyRulesTrouble | undefined {
   if (isUntended) return sortingFails;
-  if (perKey === undefined && unique.length === 0) return undefined;
+  if (!isKeyed({ spec })) return undefined;
   const { parked = 0, keyless = 0 } = lines ?? {};
   if (!isServed) return parked > 0 ? parkedWithoutPool : withoutPool;
-  return keyless >= Math.max(MANY_KEYLESS, parked) ? keyNotFound(perKey) : undefined;
+  return keyless >= Math.max(MANY_KEYLESS, parked) ? keyNotFound(spec.perKey) : undefined;
 }
 
 function keyNotFound(perKey: KeyedSpec['perKey']): KeyRulesTrouble | undefined {
@@ -54,5 +55,5 @@ const sortingFails: KeyRulesTrouble = {
   reason: 'SortingFails',
   stopsTasks: true,
   message:
-    "the operator keeps failing to sort the tasks for perKey or unique, or to return them to the queue, and its log has the error. Sorting needs Redis 6.2 or later, and an account that may use the keys arp:lines:*",
+    'the operator keeps failing to sort the tasks for perKey or unique, or to return them to the queue, and its log has the error. Sorting needs Redis 6.2 or later, and an account that may use the keys arp:lines:*',
 };

@@ -183,7 +183,6 @@ export class RunDriver {
     try {
       while (this.#mayGoOn()) {
         this.#scheduled = false;
-        if (this.#alarm.suspension.isResumed) await this.#alarm.suspension.pursue();
         await this.#turn();
         if (this.#pace.rests(this.run.view.state.slots.length / slotBytes)) break;
       }
@@ -209,6 +208,7 @@ export class RunDriver {
 
   async #turn(): Promise<void> {
     const { shards } = this.#options;
+    if (this.#alarm.suspension.isResumed) await this.#alarm.suspension.pursue();
     this.run.outbox.beginTurn();
     const turn = await this.run.turn(shards.fence(shardOf(this.run.key.run48)), this.#pace.size);
     if (turn.did === 'Something') this.#scheduled = true;

@@ -25,7 +25,10 @@ export interface RunLog {
 }
 
 /** The part of its runs' broker that the engine uses. */
-export type RunBroker = Pick<OperatorBroker, 'find' | 'withdraw' | 'revoke' | 'ask' | 'hearShutdowns' | 'publish' | 'setAside'>;
+export type RunBroker = Pick<
+  OperatorBroker,
+  'find' | 'withdraw' | 'revoke' | 'ask' | 'hearShutdowns' | 'publish' | 'setAside'
+>;
 
 export interface RunsCache {
   readonly store: CacheStore;
