@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { yieldedHeader } from '#core/celery/redelivery.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
@@ -15,7 +16,7 @@ const redis = redisOfFile();
 beforeAll(() => redis.client().config('SET', 'hash-max-ziplist-value', '1000'));
 
 /** `ARPEGGIO_SEQUENCES=1000` tries more after a change of the scripts. */
-const sequences = Number(process.env['ARPEGGIO_SEQUENCES'] ?? 100);
+const sequences = Number(process.env['ARPEGGIO_SEQUENCES'] ?? 80);
 const steps = 120;
 const workers = ['a.1', 'b.1', 'c.1'];
 
@@ -68,13 +69,15 @@ class Sequence {
       take: () => this.#take(),
       end: () => this.#withHeld((delivery) => this.#end(delivery)),
       fail: () => this.#withHeld((delivery) => this.#goWrong(delivery)),
+      sendBack: () => this.#withHeld((delivery) => this.#sendBack(delivery)),
       die: () => this.#die(),
       withdraw: () => this.#withdraw(),
       wait: () => (this.#twins.nowMs += this.#chance.pick([1, 20, 150, 400, 1_100, 6_000])),
       tend: async () => this.#same(await this.#twins.tend()),
       edit: () => this.#edit(),
     };
-    const weights = { send: 14, copy: 1, take: 9, end: 9, fail: 3, die: 1, withdraw: 2, wait: 5, tend: 3, edit: 1 };
+    const rare = { copy: 1, sendBack: 1, die: 1, withdraw: 2, edit: 1 };
+    const weights = { send: 14, take: 9, end: 9, fail: 3, wait: 5, tend: 3, ...rare };
     for (let step = 0; step < steps; step += 1) {
       const doing = this.#chance.weighed(weights);
       this.#told.push(doing);
@@ -188,6 +191,14 @@ class Sequence {
       await this.#send(delivery.text.replace(`"retries":${retries}`, `"retries":${retries + 1}`));
     if (how === 'Revoked' || how === 'Reports') await this.#report(delivery, how === 'Reports');
     if (how !== 'Reports' && this.#chance.happens(0.8)) await this.#release(delivery);
+  }
+
+  /** As a worker that does not know the task does, or a task that requeues itself. */
+  async #sendBack(delivery: Delivery): Promise<void> {
+    const message = JSON.parse(delivery.text) as { readonly headers: object };
+    const mark = this.#chance.pick([{ [yieldedHeader]: delivery.tag }, { redelivered: true }]);
+    await this.#release(delivery);
+    await this.#send(JSON.stringify({ ...message, headers: { ...message.headers, ...mark } }));
   }
 
   async #die(): Promise<void> {

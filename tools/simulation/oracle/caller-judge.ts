@@ -18,7 +18,7 @@ export class CallerJudge {
   /** Those who have not heard one yet, by the id of their call. */
   readonly #waiting = new Map<string, Caller>();
   readonly #told = new Map<string, Caller>();
-  #losses = 0;
+  #losses = '';
   #troubledAtMs = 0;
 
   constructor(world: Surroundings) {
@@ -52,7 +52,7 @@ export class CallerJudge {
 
   look(lastClaimAtMs: number): void {
     const { oracle, faults, timeline, broker } = this.#world;
-    const losses = oracle.brokerLosses + broker.data.broker.vanished;
+    const losses = `${oracle.brokerLosses} ${broker.data.broker.vanished}`;
     if (losses !== this.#losses) this.#noteLost();
     this.#losses = losses;
     if (!faults.isQuiet) this.#troubledAtMs = timeline.nowMs;
