@@ -85,6 +85,7 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     { canvases: true, needs: 'LostAfterEnd' },
   ],
   ['retries of small runs may overfill their queue', 1_075, /^\[\]$/, { canvases: true, needs: 'RetriesComeBack' }],
+  ['a task without a key may pass a suspect', 2_815, /TaskGreedy/, { keys: true, needs: 'SuspectsFirst' }],
 ];
 
 test.for(worlds)('%s', async ([, seed, faults, kind = {}]) => {

@@ -48,7 +48,9 @@ export class KeyTurnJudge {
     const [earlier] = overtaken === undefined ? [] : history.takesOf(overtaken);
     const why = (): string =>
       `${call.attempt} was taken before ${overtaken?.attempt}, which has its key and was sent first`;
-    this.#world.oracle.hold('P41', overtaken === undefined, why, earlier && history.excusesOf(earlier));
+    const mayPass = history.model.keyOf(call) === '' && this.#world.broker.data.broker.deaths.areOpen;
+    const allowed = earlier && { ...history.excusesOf(earlier), SuspectsFirst: mayPass };
+    this.#world.oracle.hold('P41', overtaken === undefined, why, allowed);
   }
 
   /** A fault has sent it again, as the most urgent. */
