@@ -86,6 +86,7 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
   ],
   ['retries of small runs may overfill their queue', 1_075, /^\[\]$/, { canvases: true, needs: 'RetriesComeBack' }],
   ['a task without a key may pass a suspect', 2_815, /TaskGreedy/, { keys: true, needs: 'SuspectsFirst' }],
+  ['a task from before a new key may come back first', 1_946, /TaskGreedy/, { keys: true, needs: 'KeyRulesChanged' }],
 ];
 
 test.for(worlds)('%s', async ([, seed, faults, kind = {}]) => {

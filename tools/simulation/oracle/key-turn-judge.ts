@@ -50,7 +50,9 @@ export class KeyTurnJudge {
       `${call.attempt} was taken before ${overtaken?.attempt}, which has its key and was sent first`;
     const mayPass = history.model.keyOf(call) === '' && this.#world.broker.data.broker.deaths.areOpen;
     const allowed = earlier && { ...history.excusesOf(earlier), SuspectsFirst: mayPass };
-    this.#world.oracle.hold('P41', overtaken === undefined, why, allowed);
+    // What comes back from a worker goes before all that was sorted anew meanwhile.
+    const isFromBefore = history.takesOf(call).some(({ atMs }) => atMs <= history.sortedSinceMs);
+    this.#world.oracle.hold('P41', overtaken === undefined, why, isFromBefore ? { KeyRulesChanged: true } : allowed);
   }
 
   /** A fault has sent it again, as the most urgent. */
