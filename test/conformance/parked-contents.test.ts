@@ -115,6 +115,17 @@ describe('a search', () => {
     await lines.endSurvivor({ header: headerOf(f1, uniqueHeader), id: 'f1', outcome: () => '{}' });
     expect(factsOf(await searchAll(waiting))['f2']).toEqual({ reason: 'Outcome', key: '' });
   });
+
+  test.each([{ perKey: { key } }, { unique: [{ task: 'work' }] }])(
+    'says which are set aside, with %j',
+    async (rules) => {
+      const { send, waiting, tend, lines } = await lab(rules);
+      await send(tenants('a1 b1'));
+      await tend();
+      await lines.setAside('jobs', ['a1'], 3_600_000);
+      expect(factsOf(await searchAll(waiting))).toMatchObject({ a1: { reason: 'Suspended' }, b1: { reason: 'Turn' } });
+    },
+  );
 });
 
 describe('a drop', () => {
