@@ -21,5 +21,11 @@ export const uniqueHeader = 'arpeggio_unique';
  */
 export const mergedHeader = 'arpeggio_merged';
 
-/** Every merged message carries a copy of the result. A survivor with a longer one leaves none, and the next call runs. */
+/**
+ * Ends the error of a call that was merged under `keep: Last` into a survivor whose outcome cannot be shared. Under `First`
+ * the next call runs instead.
+ */
+export const unsharedAdvice = 'With keep: Last no older call runs after it, so read the result of that task';
+
+/** Every merged message carries a copy of the result. A longer one is not shared. */
 export const MOST_MERGED_RESULT_BYTES: number = 8 * 1024 * 1024;

@@ -3,8 +3,8 @@ import { nullText, type JsonText } from '../base/json-text.ts';
 import { isPythonJson } from '../base/python-json.ts';
 import { isLongerThan } from '../base/utf8-length.ts';
 import { decodeBytes, encodeBytes } from '../celery/base64.ts';
-import { celeryException, type CeleryException } from '../celery/exception.ts';
-import { mergedHeader, MOST_MERGED_RESULT_BYTES } from '../celery/merged-call.ts';
+import { celeryException, encodeException, type CeleryException } from '../celery/exception.ts';
+import { mergedHeader, MOST_MERGED_RESULT_BYTES, unsharedAdvice } from '../celery/merged-call.ts';
 import type { ResultMeta } from '../celery/result-meta.ts';
 import { decodeString } from '../celery/signature.ts';
 import type { TaskMessage } from '../celery/task-message.ts';
@@ -20,6 +20,8 @@ export interface MergedOutcome {
   /** In place of the text. */
   readonly binary?: Uint8Array;
   readonly storedState?: string;
+  /** The failure stands for an outcome that cannot be shared: see `end-unique.lua`. */
+  readonly isUnshared?: true;
 }
 
 /** A message that ends as its survivor has. */
@@ -29,8 +31,8 @@ export interface MergedEnd {
 }
 
 /**
- * What a survivor that has ended for good leaves to its merged calls. `ended` comes from `settle`. Undefined if it leaves
- * nothing that they could use, so that one of them has to run.
+ * What a survivor that has ended for good leaves to its merged calls. `ended` comes from `settle`. Undefined if it has
+ * not done its work, so that one of them has to run.
  */
 export function mergedOutcomeOf(
   into: string,
@@ -42,31 +44,53 @@ export function mergedOutcomeOf(
     const state = outcome.state && { storedState: outcome.state.status, resultText: outcome.state.resultText };
     return { into, status: 'IGNORED', resultText: nullText, traceback: null, ...state };
   }
-  if (ended?.status !== 'FAILURE' || isOfItsOwn(outcome)) return undefined;
+  if (ended?.status !== 'FAILURE' || hasNotBegun(outcome)) return undefined;
+  const reason = whyUnshared(outcome);
+  if (reason !== undefined) return unshared(into, reason);
   return { into, status: 'FAILURE', resultText: ended.resultText, traceback: ended.traceback ?? null };
 }
 
 /** A reference leads into the folder of the survivor's run, which others may not read and which goes with that run. */
-function successOf(into: string, outcome: EndOutcome & { readonly kind: 'Succeeded' }): MergedOutcome | undefined {
+function successOf(into: string, outcome: EndOutcome & { readonly kind: 'Succeeded' }): MergedOutcome {
   const { isReference, valueText, valueBytes: binary } = outcome;
   const success = { into, status: 'SUCCESS', resultText: nullText, traceback: null } as const;
-  if (binary !== undefined) return binary.length > MOST_MERGED_RESULT_BYTES ? undefined : { ...success, binary };
+  const tooLong = (): MergedOutcome => unshared(into, `it has more than ${MOST_MERGED_RESULT_BYTES / 2 ** 20} MiB`);
+  if (binary !== undefined) return binary.length > MOST_MERGED_RESULT_BYTES ? tooLong() : { ...success, binary };
   const resultText = isReference === true ? valueText : outcome.resultText;
-  if (resultText === undefined || isLongerThan(resultText, MOST_MERGED_RESULT_BYTES)) return undefined;
+  if (resultText === undefined || isLongerThan(resultText, MOST_MERGED_RESULT_BYTES)) return tooLong();
   return { ...success, resultText };
 }
 
-/** Whether a failure is about the survivor's message, its worker or its run, and says nothing about an equal call. */
-function isOfItsOwn(outcome: EndOutcome): boolean {
-  if (outcome.kind === 'Poisonous') return outcome.isTriedElsewhere === true;
-  if (outcome.kind === 'Failed') return ['ValueNotStored', 'ValueUnavailable'].includes(outcome.exception.type);
-  return outcome.kind === 'NotRegistered';
+/** Such a failure is about the survivor's message or its worker, and says nothing about an equal call. */
+function hasNotBegun(outcome: EndOutcome): boolean {
+  return (
+    outcome.kind === 'NotRegistered' || (outcome.kind === 'Failed' && outcome.exception.type === 'ValueUnavailable')
+  );
+}
+
+/** For a failure that says nothing about an equal call either, although the work is done or will be. */
+function whyUnshared(outcome: EndOutcome): string | undefined {
+  if (outcome.kind === 'Poisonous' && outcome.isTriedElsewhere === true) return 'it is tried again on other workers';
+  return outcome.kind === 'Failed' && outcome.exception.type === 'ValueNotStored' ? 'it was not stored' : undefined;
+}
+
+function unshared(into: string, reason: string): MergedOutcome {
+  const text = `this call was merged into the task ${into}, whose outcome cannot be shared: ${reason}. ${unsharedAdvice}`;
+  const resultText = encodeException(celeryException('EncodeError', text));
+  return { into, status: 'FAILURE', resultText, traceback: null, isUnshared: true };
 }
 
 /** The value of `mergedHeader`. */
-export function encodeMergedOutcome({ resultText, binary, ...others }: MergedOutcome): string {
+export function encodeMergedOutcome({
+  into,
+  status,
+  traceback,
+  storedState,
+  resultText,
+  binary,
+}: MergedOutcome): string {
   const value = binary === undefined ? `"result":${resultText}` : `"binary":"${encodeBytes(binary)}"`;
-  return `${JSON.stringify(others).slice(0, -1)},${value}}`;
+  return `${JSON.stringify({ into, status, traceback, storedState }).slice(0, -1)},${value}}`;
 }
 
 /** Undefined for a message that was not merged. One whose outcome cannot be read fails. */

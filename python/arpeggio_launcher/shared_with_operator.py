@@ -8,7 +8,7 @@ end
 local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 end
 local function openLines(prefix, queue, rule, time)
   local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
-  local texts, order = base .. 'texts', base .. 'order'
+  local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
   local nowUs = time[1] * 1000000 + time[2]
   local now = math.floor(nowUs / 1000)
   local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
@@ -41,14 +41,21 @@ local function openLines(prefix, queue, rule, time)
   local function keep(entry, id)
     local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
     entry.mark = id
-    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. '\n' .. digits(nextNumber()) end
+    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. format('\n%014d', nextNumber()) end
+    if entry.mark ~= id then call('ZADD', namesakes, '0', entry.mark) end
     call('ZADD', order, digits(entry.score), entry.mark)
     state.bytes = state.bytes + #entry.text
   end
   local function forget(entry)
     call('HDEL', texts, entry.mark)
     call('ZREM', order, entry.mark)
+    if string.find(entry.mark, '\n', 1, true) then call('ZREM', namesakes, entry.mark) end
     state.bytes = state.bytes - #entry.text
+  end
+  function lines.marksOf(id, mostMarks)
+    local marks = call('ZREVRANGEBYLEX', namesakes, '(' .. id .. '\v', '[' .. id .. '\n', 'LIMIT', 0, mostMarks)
+    if #marks < mostMarks and call('HEXISTS', texts, id) == 1 then marks[#marks + 1] = id end
+    return marks
   end
 local MOST_BODY_BYTES = 1024 * 1024
 local MOST_KEY_BYTES = 200
@@ -192,6 +199,7 @@ local function withHeader(text, name, value)
   return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
 end
 local CHECK_MS, CHECKED_WORKERS = 200, 20
+local FORGOTTEN_STARTS = 5000
 local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
 local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
 local function lineOf(key) return base .. 'line$' .. key end
@@ -304,17 +312,20 @@ local function seatDue(mostKeys)
     call('HDEL', texts, '')
     call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
     call('DEL', full)
-    if every == 0 then call('DEL', started) end
+    if every == 0 then call('UNLINK', started) end
     state.limits = limits
   end
   for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
     call('ZREM', later, key)
     seatAgain(key)
   end
-  if every > 0 then call('ZREMRANGEBYSCORE', started, '-inf', digits(nowUs - every - burstUs)) end
+  local outdated = every > 0 and call('ZCOUNT', started, '-inf', digits(nowUs - every - burstUs)) or 0
+  if outdated > 0 then call('ZREMRANGEBYRANK', started, 0, math.min(outdated, FORGOTTEN_STARTS) - 1) end
 end
 local AWAY_MS = 5000
 local SCHEDULED_MS = 15000
+local clearsLeft = 1000
+local BEHIND_HEADER = 'arpeggio_behind'
 local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
 local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
 local function groupOf(name)
@@ -336,13 +347,14 @@ local function settleGroup(name, group)
 end
 local function replaceSurvivor(group, gone)
   if group.waiting then
-    local set = setOf(group.waiting)
-    if call('EXISTS', setOf(gone)) == 1 then call('ZUNIONSTORE', set, 2, set, setOf(gone)) end
-    return call('DEL', setOf(gone))
+    local from, to = setOf(gone), setOf(group.waiting)
+    if call('ZCARD', from) > call('ZCARD', to) then from, to, group.waiting.merged = to, from, gone.merged end
+    local moved = call('ZRANGE', from, 0, -1, 'WITHSCORES')
+    for at = 1, #moved, 2 do call('ZADD', to, moved[at + 1], moved[at]) end
+    return call('UNLINK', from)
   end
   local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
   if not heir[1] then return end
-  state.merged = state.merged - 1
   local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
   group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
 end
@@ -365,8 +377,9 @@ local function noteWhere(name, group, where)
   survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
   settleGroup(name, group)
 end
-local function admitCall(group, entry, unique, isRetry)
-  if group and isRetry then return merge(group.waiting or group.running, entry.mark) end
+local function admitCall(group, entry, unique, message)
+  if group and group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.mark) end
+  if group and message.isRetry then return merge(group.waiting or group.running, entry.mark) end
   group = group or {key = entry.key}
   group.keepsLast = unique.keepsLast
   local waiting = group.waiting
@@ -416,6 +429,13 @@ local function leaveGroup(entry)
   end
   settleGroup(entry.call, group)
 end
+local function textToSortAnew(entry)
+  local group = groupOf(entry.call)
+  local survivor = group and group.keepsLast and group.running
+  if not survivor then return entry.text end
+  if survivor.mark == entry.mark then noteWhere(entry.call, group, {awayUntil = now + AWAY_MS}) end
+  return call('ZSCORE', setOf(survivor), entry.mark) and withHeader(entry.text, BEHIND_HEADER, survivor.id) or entry.text
+end
 local function endTimers(mostTimers, whereabouts)
   for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
     local group = groupOf(name) or {}
@@ -435,34 +455,39 @@ local function withoutExpiry(text)
   return changed and withoutExpiry(changed) or text
 end
 local function nextMerged()
-  while true do
+  while clearsLeft > 0 do
     local number = call('LINDEX', ended, '0')
     if not number then return end
     local set = setOf({merged = number})
     local mark, arrival = firstIn(set)
-    local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
-    if entry then
-      local outcome, text = call('HGET', outcomes, number) or '', entry.text
-      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'arpeggio_merged', outcome) end
-      return entry, text, function()
-        call('ZREM', set, mark)
-        forget(entry)
-      end
-    elseif mark then
+    if mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival then return mark, number end
+    if mark then
       call('ZREM', set, mark)
     else
       call('LPOP', ended)
       call('HDEL', outcomes, number)
     end
+    clearsLeft = clearsLeft - 1
+  end
+  lines.hasWorkLeft = true
+end
+local function readMerged()
+  local mark, number = nextMerged()
+  if not mark then return end
+  local entry, outcome = entryOf(mark), call('HGET', outcomes, number) or ''
+  local text = outcome == '' and entry.text or withHeader(withoutExpiry(entry.text), 'arpeggio_merged', outcome)
+  return entry, text, function()
+    call('ZREM', setOf({merged = number}), mark)
+    forget(entry)
   end
 end
-function lines.endSurvivor(name, id, outcome)
+function lines.endSurvivor(name, id, outcome, isUnshared)
   local group = groupOf(name)
   if not (group and group.running and group.running.id == id) then return false end
   local isAwaited = call('EXISTS', setOf(group.running)) == 1
   if isAwaited and outcome == nil then return true end
   call('HDEL', texts, '')
-  if isAwaited and outcome then
+  if isAwaited and outcome and (group.keepsLast or not isUnshared) then
     addEnded(group.running, outcome)
     group.running = nil
   else
@@ -596,7 +621,7 @@ function lines.admit(text, from)
     call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
     addEnded(set, '')
   elseif name and not isSurvivor then
-    admitCall(group, entry, unique, message.isRetry)
+    admitCall(group, entry, unique, message)
   else
     lineUp(key, entry.mark, entry.score, before and not hasYielded)
     if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
@@ -632,20 +657,21 @@ end
 local function returnSome()
   local bytes = PORTION_BYTES
   for _ = 1, PORTION do
-    local entry, text, removeMerged = nextMerged()
-    local mark = not entry and call('ZRANGE', order, '-1', '-1')[1]
+    local entry, text, removeMerged = readMerged()
+    local mark = call('EXISTS', ended) == 0 and call('ZRANGE', order, '-1', '-1')[1]
     entry = entry or mark and entryOf(mark)
-    if not entry or bytes <= 0 then break end
-    call('RPUSH', prefix .. queue .. entry.ending, text or entry.text)
+    if not entry then break end
+    text = text or sortingText and textToSortAnew(entry) or entry.text
+    call('RPUSH', prefix .. queue .. entry.ending, text)
     if removeMerged then removeMerged() else remove(entry) end
-    bytes = bytes - #entry.text
+    bytes = bytes - #text
+    if bytes <= 0 then break end
   end
   ring(prefix .. 'arp:bell:' .. queue)
 end
 local function removeAll()
-  nextMerged()
-  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
-  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes, aside)
+  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
+  call('UNLINK', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, outcomes)
   call('SREM', prefix .. 'arp:lined', queue)
   lines.isRemoved = true
 end
@@ -654,8 +680,8 @@ function lines.follow()
   if state.sorting ~= wanted then
     call('HDEL', texts, '')
     state.sorting = ''
-    if call('EXISTS', texts) == 1 then returnSome() end
-    if call('EXISTS', texts) == 1 then return false end
+    if call('EXISTS', texts, ended) > 0 then returnSome() end
+    if call('EXISTS', texts, ended) > 0 then return false end
     if not wanted then return removeAll() end
     call('SADD', prefix .. 'arp:lined', queue)
     state.sorting = wanted
@@ -696,7 +722,7 @@ local passed, passedCount, refusesMerged = {}, 0, false
 local passedWithoutKey = 0
 local function takeMerged(mayRun)
   local entry, text, removeMerged
-  if not refusesMerged then entry, text, removeMerged = nextMerged() end
+  if not refusesMerged then entry, text, removeMerged = readMerged() end
   refusesMerged = not (entry and mayRun(text))
   if refusesMerged then
     state.mergedSince = 0
@@ -913,6 +939,7 @@ STEP_ID_HEADER = "arpeggio_step_id"
 UNIQUE_HEADER = "arpeggio_unique"
 MERGED_HEADER = "arpeggio_merged"
 MOST_MERGED_RESULT_BYTES = 8388608
+UNSHARED_ADVICE = "With keep: Last no older call runs after it, so read the result of that task"
 COPY_RESULTS_HEADER = "arpeggio_copy_results"
 COPY_RESULTS_TASK = "celery.accumulate"
 COPY_FIELD = "arpeggio_copy"
@@ -1814,6 +1841,7 @@ local function noteCopyBegun(message)
   redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
 end
 local DOUBTED_SECONDS, ACKNOWLEDGED_SECONDS = '86400', '10'
+local COMPARED_NAMESAKES = 8
 local SHUT = {verdict = 'Shut', againMs = 250}
 local queue = request.queue
 local rule = redis.call('HGET', prefix .. 'arp:traffic', queue)
@@ -1839,14 +1867,18 @@ lines.tend(endings)
 if request.maxPriority and not isFull then lines.state.maxPriority = request.maxPriority end
 local wish = cjson.decode(redis.call('HGET', prefix .. 'arp:wishes', queue) or '{}')
 local maxPriority = wish.maxPriority or tonumber((wish.arguments or {})['x-max-priority']) or lines.state.maxPriority
-local function isInLine(message, text)
-  local entry = lines.entryOf(message.id)
-  if not entry or entry.attempt ~= string.match(message.call, '^(.*)#') then return false end
+local function isParkedAs(entry, message, text)
+  if entry.attempt ~= string.match(message.call, '^(.*)#') then return false end
   local isRead, isSame = pcall(function()
     local one, other = cjson.decode(entry.text), cjson.decode(text)
     return one.body == other.body and one.headers.task == other.headers.task and one.headers.eta == other.headers.eta
   end)
   return isRead and isSame
+end
+local function isInLine(message, text)
+  for _, mark in ipairs(lines.marksOf(message.id, COMPARED_NAMESAKES)) do
+    if isParkedAs(lines.entryOf(mark), message, text) then return true end
+  end
 end
 local function refusalOf(message, text)
   if isSecondSending(message) then return {verdict = 'Ended'} end
@@ -2233,7 +2265,7 @@ if alone and alone.id == id and redis.call('EXISTS', base .. 'merged$' .. alone.
 end
 local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
 if how == 'Gone' then outcome = false end
-if lines.endSurvivor(name, id, outcome) then return 'Wanted' end
+if lines.endSurvivor(name, id, outcome, how == 'Unshared') then return 'Wanted' end
 lines.close()
 if lines.count() > 0 then ring(prefix .. 'arp:bell:' .. queue) end
 return 'Done'

@@ -5,7 +5,7 @@ from celery import Celery
 from kombu.exceptions import DecodeError
 
 from arpeggio_launcher.shared_with_operator import MOST_MERGED_RESULT_BYTES
-from arpeggio_launcher.unique.outcome import Outcome, Unencodable, outcome_in, survivor_of, text_of
+from arpeggio_launcher.unique.outcome import NotShared, Outcome, Unencodable, outcome_in, survivor_of, text_of
 
 PICKLES = {'result_serializer': 'pickle', 'accept_content': ['json', 'pickle']}
 PICKLES_ONLY_RESULTS = {'result_serializer': 'pickle', 'result_accept_content': ['pickle']}
@@ -45,9 +45,11 @@ def test_a_value_arrives(settings, value):
 
 
 def test_a_value_that_the_merged_calls_would_not_get_as_it_is_is_not_shared():
-    assert sent((1, 2), task_with(**PICKLES_ONLY_RESULTS)) is None
-    assert sent({1}, task_with(**PICKLES_ONLY_RESULTS)) is None
-    assert sent('x' * MOST_MERGED_RESULT_BYTES, task_with()) is None
+    for value in ((1, 2), {1}):
+        with pytest.raises(NotShared, match='accept_content'):
+            sent(value, task_with(**PICKLES_ONLY_RESULTS))
+    with pytest.raises(NotShared, match='8 MiB'):
+        sent('x' * MOST_MERGED_RESULT_BYTES, task_with())
 
 
 def test_bytes_of_a_step_with_binary_reach_such_a_step_as_they_are_and_a_plain_call_as_it_can_store_them():

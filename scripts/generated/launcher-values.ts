@@ -14,7 +14,7 @@ import { joinHeader } from '#core/celery/join-header.ts';
 import * as largeValue from '#core/celery/large-value.ts';
 import { heldOnlyArgument } from '#core/celery/inspection.ts';
 import { celeryReleases, unfitExitCode } from '#core/celery/launcher-terms.ts';
-import { mergedHeader, MOST_MERGED_RESULT_BYTES, uniqueHeader } from '#core/celery/merged-call.ts';
+import { mergedHeader, MOST_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/merged-call.ts';
 import { usualPriorityLists } from '#core/celery/queue-key.ts';
 import { MOST_DEATHS } from '#core/celery/redelivery.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
@@ -101,6 +101,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     UNIQUE_HEADER: uniqueHeader,
     MERGED_HEADER: mergedHeader,
     MOST_MERGED_RESULT_BYTES,
+    UNSHARED_ADVICE: unsharedAdvice,
     COPY_RESULTS_HEADER: copyResultsHeader,
     COPY_RESULTS_TASK: copyResultsTask,
     COPY_FIELD: copyField,

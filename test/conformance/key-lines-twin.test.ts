@@ -169,7 +169,12 @@ class Sequence {
   async #report({ text }: Delivery, hasOutcome: boolean): Promise<void> {
     const { id, [uniqueHeader]: header, [mergedHeader]: merged } = headersOf(text);
     if (header === undefined || merged !== undefined) return;
-    await this.#twins.report(header, id, hasOutcome ? JSON.stringify({ into: id }) : undefined);
+    await this.#twins.report(
+      header,
+      id,
+      hasOutcome ? JSON.stringify({ into: id }) : undefined,
+      this.#chance.happens(0.15),
+    );
   }
 
   async #end(delivery: Delivery): Promise<void> {
@@ -207,8 +212,8 @@ class Sequence {
   }
 
   async #withdraw(): Promise<void> {
-    const text = this.#same(await this.#twins.withdraw(this.#chance.pick(['none', ...this.#open])));
-    if (text !== undefined) this.#close(text);
+    const id = this.#chance.pick(['none', ...this.#open]);
+    for (let left = this.#same(await this.#twins.withdraw(id)); left > 0; left -= 1) this.#close(call(id));
   }
 }
 

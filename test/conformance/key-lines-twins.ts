@@ -77,16 +77,16 @@ export class Twins {
     await this.#client.rpush(queueKey(queue, messagePriority(delivery.text)), delivery.text);
   }
 
-  async report(header: string, id: string, outcome: string | undefined): Promise<void> {
-    this.memory.endSurvivor(header, id, outcome);
+  async report(header: string, id: string, outcome: string | undefined, isUnshared: boolean): Promise<void> {
+    this.memory.endSurvivor(header, id, outcome, isUnshared);
     const say = (...how: string[]) => endUnique.run(this.#client, [], ['', header, id, ...how, this.nowMs]);
     if (outcome === undefined) await say('Gone');
-    else if ((await say('Ended')) === 'Wanted') await say('Outcome', outcome);
+    else if ((await say('Ended')) === 'Wanted') await say(isUnshared ? 'Unshared' : 'Outcome', outcome);
   }
 
-  async withdraw(id: string): Promise<Both<string | undefined>> {
-    const [, text] = (await byId.run(this.#client, [], ['', queue, 'Remove', id, this.nowMs])) as string[];
-    return [text, this.memory.lines.get(queue)?.remove(id)];
+  async withdraw(id: string): Promise<Both<number>> {
+    const removed = (await byId.run(this.#client, [], ['', queue, 'Discard', id, this.nowMs])) as string[];
+    return [removed.length, this.memory.lines.get(queue)?.withdraw(id) ?? 0];
   }
 
   async tend(): Promise<Both<object>> {

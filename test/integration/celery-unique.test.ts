@@ -48,6 +48,7 @@ const rows = {
   retry: ['1', '1', 2],
   own_end: ["'by hand'", "'by hand'", 1],
   replaced: ["'replaced'", "'replaced'", 2],
+  newest_replaced: ['replaced', 'EncodeError', true, 2],
   rejected: ['Reject', 1],
   revoked_while_waiting: ['REVOKED', 3, 3, 'REVOKED'],
   terminated: [true, 'REVOKED'],

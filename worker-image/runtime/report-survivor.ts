@@ -55,7 +55,12 @@ async function errorOfReport(survivor: Survivor, ports: ReportPorts): Promise<st
 async function endOf({ message: { id, headers }, outcome, ended }: Survivor, ports: ReportPorts): Promise<SurvivorEnd> {
   const merged = mergedOutcomeOf(id, outcome.kind === 'Ignored' ? await withOwnState(id, ports) : outcome, ended);
   const header = decodeString(headers.get(uniqueHeader)) ?? '';
-  return { header, id, outcome: merged && (() => encodeMergedOutcome(merged)) };
+  return {
+    header,
+    id,
+    outcome: merged && (() => encodeMergedOutcome(merged)),
+    isUnshared: merged?.isUnshared === true,
+  };
 }
 
 /** A task that sets a state and then raises `Ignore` wants its callers to see that state. */

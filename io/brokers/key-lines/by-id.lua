@@ -1,20 +1,22 @@
 -- Finds messages in the lines of a queue by their ids.
 --
--- ARGV: the prefix of the keys, the queue, `Find`, `Remove`, `Discard` or a number, and the ids.
--- Returns the id of each message that is there. After `Remove` its text follows each id; `Discard` removes it without.
--- A number sets the messages aside for so many milliseconds, and 0 puts them back (`aside.lua`).
+-- ARGV: the prefix of the keys, the queue, `Find`, `Discard` or a number, and the ids.
+-- Returns the ids that have a message there. `Discard` returns an id for each message that it has removed, and removes
+-- `MESSAGES_A_CALL` at most. A number sets the messages aside for so many milliseconds, and 0 puts them back (`aside.lua`).
 
 --include open-lines.lua
 
-local prefix, queue, found = ARGV[1], ARGV[2], {}
+-- So many messages of one id are set aside at most. A Workflow seldom repeats one.
+local ASIDE_NAMESAKES = 8
+
+local prefix, queue, discards, found = ARGV[1], ARGV[2], ARGV[3] == 'Discard', {}
 local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
 local asideMs = tonumber(ARGV[3])
 for at = 4, lines.count() > 0 and #ARGV or 0 do
-  if redis.call('HEXISTS', lines.base .. 'texts', ARGV[at]) == 1 then
+  for _, mark in ipairs(lines.marksOf(ARGV[at], discards and MESSAGES_A_CALL - #found or asideMs and ASIDE_NAMESAKES or 1)) do
     found[#found + 1] = ARGV[at]
-    if ARGV[3] == 'Remove' then found[#found + 1] = lines.remove(ARGV[at]) end
-    if ARGV[3] == 'Discard' then lines.remove(ARGV[at]) end
-    if asideMs == 0 then lines.putBack(ARGV[at]) elseif asideMs then lines.setAside(ARGV[at], asideMs) end
+    if discards then lines.remove(mark) end
+    if asideMs == 0 then lines.putBack(mark) elseif asideMs then lines.setAside(mark, asideMs) end
   end
 end
 lines.close()

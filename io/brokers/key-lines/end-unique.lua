@@ -2,10 +2,12 @@
 -- has seen that result and calls the task again must not be merged into the run that is over.
 --
 -- ARGV: the prefix of the keys, the header `UNIQUE_HEADER` of the message, its id, and one of these:
---   Ended          it has an outcome, which is worth making only if merged messages wait for it
---   Outcome, text  that outcome (`core/celery/merged-call.ts`)
---   Gone           it has none: it was revoked, has expired, or was replaced. A merged message runs in its place
--- Returns `Wanted` if the worker has to call again with `Outcome`, and otherwise `Done`. A repeated call changes nothing.
+--   Ended           it has an outcome, which is worth making only if merged messages wait for it
+--   Outcome, text   that outcome (`core/celery/merged-call.ts`)
+--   Unshared, text  it has done its work or passed it on, but its outcome cannot be shared. With `First` a merged message
+--                   runs in its place. With `Last` that would undo newer work, so they end with the text, a failure
+--   Gone            it has not done its work: it was revoked or has expired. A merged message runs in its place
+-- Returns `Wanted` if the worker has to call again with a text, and otherwise `Done`. A repeated call changes nothing.
 
 --include open-lines.lua
 
@@ -25,7 +27,7 @@ end
 
 local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
 if how == 'Gone' then outcome = false end
-if lines.endSurvivor(name, id, outcome) then return 'Wanted' end
+if lines.endSurvivor(name, id, outcome, how == 'Unshared') then return 'Wanted' end
 lines.close()
 if lines.count() > 0 then ring(prefix .. 'BELL_KEY' .. queue) end
 return 'Done'

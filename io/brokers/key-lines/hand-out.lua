@@ -16,7 +16,7 @@ local passedWithoutKey = 0
 
 local function takeMerged(mayRun)
   local entry, text, removeMerged
-  if not refusesMerged then entry, text, removeMerged = nextMerged() end
+  if not refusesMerged then entry, text, removeMerged = readMerged() end
   refusesMerged = not (entry and mayRun(text))
   if refusesMerged then
     state.mergedSince = 0

@@ -21,6 +21,8 @@ export interface SurvivorEnd {
   /** The value of that header. */
   readonly header: string;
   readonly id: string;
-  /** Makes the text of a `MergedOutcome`, if somebody waits for it. Undefined if the task has none. */
+  /** Makes the text of a `MergedOutcome`, if somebody waits for it. Undefined if the task has not done its work. */
   readonly outcome: (() => string) | undefined;
+  /** That outcome is only a failure in place of the real one. Merged calls run instead, unless they are older. */
+  readonly isUnshared?: boolean;
 }

@@ -5,6 +5,7 @@
 --   state        a hash of numbers and settings: see `openLines`
 --   texts        a hash: a message's mark → the JSON `[key, list ending, attempt, call]`, a line break, and its text.
 --                The mark is the message's id, unless another message here has that too
+--   namesakes    a sorted set in the order of text: the other marks, which are `<id>\n<number>`
 --   order        a sorted set: all marks by their score, which is `rank * RANK + number of arrival`
 --   line$<key>   a sorted set: the marks that wait for nothing but their key's turn
 --   parker       names who moves the messages of RabbitMQ here. It expires by itself
@@ -23,7 +24,7 @@ local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 en
 -- the functions in here.
 local function openLines(prefix, queue, rule, time)
   local base, call, format = prefix .. 'LINES_KEY' .. queue .. '$', redis.call, string.format
-  local texts, order = base .. 'texts', base .. 'order'
+  local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
   local nowUs = time[1] * 1000000 + time[2]
   local now = math.floor(nowUs / 1000)
   local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
@@ -39,7 +40,7 @@ local function openLines(prefix, queue, rule, time)
   -- roundEnd     see `turns.lua`. For a rank above 0 that rank follows the name
   -- bytes        of all texts
   -- lined        how many marks are in the lines of keys
-  -- merged       how many messages were ever merged
+  -- merged       how often a message was merged. It never falls
   -- mergedSince  see `unique.lua`
   -- maxPriority  of the queue on RabbitMQ, as a parker has found it (`park.lua`)
   local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
@@ -71,7 +72,8 @@ local function openLines(prefix, queue, rule, time)
   local function keep(entry, id)
     local value = cjson.encode({entry.key, entry.ending, entry.attempt, entry.call}) .. '\n' .. entry.text
     entry.mark = id
-    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. '\n' .. digits(nextNumber()) end
+    while call('HSETNX', texts, entry.mark, value) == 0 do entry.mark = id .. format('\n%014d', nextNumber()) end
+    if entry.mark ~= id then call('ZADD', namesakes, '0', entry.mark) end
     call('ZADD', order, digits(entry.score), entry.mark)
     state.bytes = state.bytes + #entry.text
   end
@@ -79,7 +81,15 @@ local function openLines(prefix, queue, rule, time)
   local function forget(entry)
     call('HDEL', texts, entry.mark)
     call('ZREM', order, entry.mark)
+    if string.find(entry.mark, '\n', 1, true) then call('ZREM', namesakes, entry.mark) end
     state.bytes = state.bytes - #entry.text
+  end
+
+  -- So many marks at most of the messages with this id. Namesakes come first, and of these the newest.
+  function lines.marksOf(id, mostMarks)
+    local marks = call('ZREVRANGEBYLEX', namesakes, '(' .. id .. '\v', '[' .. id .. '\n', 'LIMIT', 0, mostMarks)
+    if #marks < mostMarks and call('HEXISTS', texts, id) == 1 then marks[#marks + 1] = id end
+    return marks
   end
 
 --include read-message.lua

@@ -8,12 +8,10 @@
 local PORTION, PORTION_BYTES = 250, 4 * 1024 * 1024
 local parked = openParked(ARGV[1], ARGV[2])
 local lines = parked.lines
-local high, bytes, merged = tonumber(ARGV[3]) or lines.state.number, 0, lines.state.merged
+local high, bytes = tonumber(ARGV[3]) or lines.state.number, 0
 local marks = parked.marksAfter(0, 0, high, PORTION)
 for at = #marks - 1, 1, -2 do
   if bytes < PORTION_BYTES then bytes = bytes + #lines.remove(marks[at]) end
 end
--- A message that takes the place of a purged survivor does not run either.
-lines.state.merged = merged
 lines.close()
 return marks[1] and high or 0

@@ -1,14 +1,11 @@
 import type { Redis } from 'ioredis';
 import { listEndings } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { BrokerKeys } from '../broker-keys.ts';
+import { BrokerKeys, MESSAGES_A_CALL } from '../broker-keys.ts';
 import { endUniqueLua, linesByIdLua, tendLinesLua } from '../lua-scripts.ts';
 import { answered } from '../redis/answered.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
 import type { LinesReading, SurvivorEnd } from './key-lines.ts';
-
-/** How many ids one call has, so that it does not block the server for long. */
-const IDS_A_CALL = 200;
 
 const [tend, byId, endUnique] = [redisScript(tendLinesLua), redisScript(linesByIdLua), redisScript(endUniqueLua)];
 
@@ -39,7 +36,7 @@ export class RedisLines {
     return this.#byId(queue, 'Find', [...ids]);
   }
 
-  /** Removes the messages with these ids, and returns the ids that it found. Their texts might not fit into an answer. */
+  /** Removes the messages with these ids, and returns the ids that it found. */
   async withdraw(queue: string, ids: Iterable<string>): Promise<ReadonlySet<string>> {
     return new Set(await this.#byId(queue, 'Discard', [...ids]));
   }
@@ -50,12 +47,12 @@ export class RedisLines {
   }
 
   /** May be repeated after an error. */
-  async endSurvivor({ header, id, outcome }: SurvivorEnd): Promise<void> {
+  async endSurvivor({ header, id, outcome, isUnshared = false }: SurvivorEnd): Promise<void> {
     const { client, prefix } = this.#options;
     const say = (...how: readonly string[]): Promise<unknown> =>
       answered(endUnique.run(client, [], [prefix, header, id, ...how]));
     if (outcome === undefined) await say('Gone');
-    else if ((await say('Ended')) === 'Wanted') await say('Outcome', outcome());
+    else if ((await say('Ended')) === 'Wanted') await say(isUnshared ? 'Unshared' : 'Outcome', outcome());
   }
 
   async #byId(queue: string, todo: 'Find' | 'Discard' | number, ids: readonly string[]): Promise<readonly string[]> {
@@ -64,9 +61,12 @@ export class RedisLines {
     // Most queues have no lines.
     if (ids.length === 0 || (await answered(client.sismember(new BrokerKeys(prefix).linedQueues, queue))) === 0)
       return found;
-    for (let at = 0; at < ids.length; at += IDS_A_CALL) {
-      const args = [prefix, queue, todo, ...ids.slice(at, at + IDS_A_CALL)];
-      found.push(...((await answered(byId.run(client, [], args))) as readonly string[]));
+    for (let at = 0; at < ids.length;) {
+      const args = [prefix, queue, todo, ...ids.slice(at, at + MESSAGES_A_CALL)];
+      const some = (await answered(byId.run(client, [], args))) as readonly string[];
+      found.push(...some);
+      // Any number of messages may have one id.
+      if (todo !== 'Discard' || some.length < MESSAGES_A_CALL) at += MESSAGES_A_CALL;
     }
     return found;
   }

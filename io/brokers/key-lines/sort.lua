@@ -50,7 +50,7 @@ function lines.admit(text, from)
     call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
     addEnded(set, '')
   elseif name and not isSurvivor then
-    admitCall(group, entry, unique, message.isRetry)
+    admitCall(group, entry, unique, message)
   else
     lineUp(key, entry.mark, entry.score, before and not hasYielded)
     if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
@@ -94,22 +94,22 @@ end
 local function returnSome()
   local bytes = PORTION_BYTES
   for _ = 1, PORTION do
-    local entry, text, removeMerged = nextMerged()
-    local mark = not entry and call('ZRANGE', order, '-1', '-1')[1]
+    local entry, text, removeMerged = readMerged()
+    local mark = call('EXISTS', ended) == 0 and call('ZRANGE', order, '-1', '-1')[1]
     entry = entry or mark and entryOf(mark)
-    if not entry or bytes <= 0 then break end
-    call('RPUSH', prefix .. queue .. entry.ending, text or entry.text)
+    if not entry then break end
+    text = text or sortingText and textToSortAnew(entry) or entry.text
+    call('RPUSH', prefix .. queue .. entry.ending, text)
     if removeMerged then removeMerged() else remove(entry) end
-    bytes = bytes - #entry.text
+    bytes = bytes - #text
+    if bytes <= 0 then break end
   end
   ring(prefix .. 'BELL_KEY' .. queue)
 end
 
 local function removeAll()
-  -- It removes the sets of messages that were withdrawn after their survivor had ended.
-  nextMerged()
-  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('DEL', base .. 'places$' .. worker) end
-  call('DEL', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, ended, outcomes, aside)
+  for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
+  call('UNLINK', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
   call('SREM', prefix .. 'LINED_QUEUES_KEY', queue)
   lines.isRemoved = true
 end
@@ -121,8 +121,8 @@ function lines.follow()
     -- A server that is full lets a script go on once it has written.
     call('HDEL', texts, '')
     state.sorting = ''
-    if call('EXISTS', texts) == 1 then returnSome() end
-    if call('EXISTS', texts) == 1 then return false end
+    if call('EXISTS', texts, ended) > 0 then returnSome() end
+    if call('EXISTS', texts, ended) > 0 then return false end
     if not wanted then return removeAll() end
     call('SADD', prefix .. 'LINED_QUEUES_KEY', queue)
     state.sorting = wanted

@@ -18,6 +18,8 @@
 
 -- A worker's own places are checked whenever it asks, those of others so often, and of so many workers in one call.
 local CHECK_MS, CHECKED_WORKERS = 200, 20
+-- One call forgets so many starts at most. A higher rate outdates those of all keys at once.
+local FORGOTTEN_STARTS = 5000
 
 local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
 local started, running, taken, workers = base .. 'started', base .. 'running', base .. 'taken', base .. 'workers'
@@ -161,12 +163,13 @@ local function seatDue(mostKeys)
     call('HDEL', texts, '')
     call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
     call('DEL', full)
-    if every == 0 then call('DEL', started) end
+    if every == 0 then call('UNLINK', started) end
     state.limits = limits
   end
   for _, key in ipairs(call('ZRANGEBYSCORE', later, '-inf', digits(now), 'LIMIT', 0, mostKeys)) do
     call('ZREM', later, key)
     seatAgain(key)
   end
-  if every > 0 then call('ZREMRANGEBYSCORE', started, '-inf', digits(nowUs - every - burstUs)) end
+  local outdated = every > 0 and call('ZCOUNT', started, '-inf', digits(nowUs - every - burstUs)) or 0
+  if outdated > 0 then call('ZREMRANGEBYRANK', started, 0, math.min(outdated, FORGOTTEN_STARTS) - 1) end
 end

@@ -16,6 +16,11 @@
 local AWAY_MS = 5000
 -- One that waits in the schedule is looked for at least so often, since a cancel removes it without a word.
 local SCHEDULED_MS = 15000
+-- One call clears away so many marks of withdrawn messages, and empty sets, at most.
+local clearsLeft = 1000
+
+-- The id of the running survivor into which a message was merged before it was sorted anew.
+local BEHIND_HEADER = 'arpeggio_behind'
 
 local calls, timers, ended, outcomes = base .. 'calls', base .. 'timers', base .. 'ended', base .. 'outcomes'
 local function setOf(survivor) return base .. 'merged$' .. survivor.merged end
@@ -43,13 +48,15 @@ end
 -- A survivor has gone without an outcome. Its merged messages get another one.
 local function replaceSurvivor(group, gone)
   if group.waiting then
-    local set = setOf(group.waiting)
-    if call('EXISTS', setOf(gone)) == 1 then call('ZUNIONSTORE', set, 2, set, setOf(gone)) end
-    return call('DEL', setOf(gone))
+    local from, to = setOf(gone), setOf(group.waiting)
+    -- Only the smaller set moves, or each of many revoked survivors would copy a large one.
+    if call('ZCARD', from) > call('ZCARD', to) then from, to, group.waiting.merged = to, from, gone.merged end
+    local moved = call('ZRANGE', from, 0, -1, 'WITHSCORES')
+    for at = 1, #moved, 2 do call('ZADD', to, moved[at + 1], moved[at]) end
+    return call('UNLINK', from)
   end
   local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
   if not heir[1] then return end
-  state.merged = state.merged - 1
   local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
   group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
 end
@@ -80,8 +87,9 @@ end
 
 -- A call whose entry is kept already survives or is merged. A retry is older than any survivor, so it replaces none. Nor
 -- does a former survivor whose worker died after it had reported the end.
-local function admitCall(group, entry, unique, isRetry)
-  if group and isRetry then return merge(group.waiting or group.running, entry.mark) end
+local function admitCall(group, entry, unique, message)
+  if group and group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.mark) end
+  if group and message.isRetry then return merge(group.waiting or group.running, entry.mark) end
   group = group or {key = entry.key}
   group.keepsLast = unique.keepsLast
   local waiting = group.waiting
@@ -138,6 +146,16 @@ local function leaveGroup(entry)
   settleGroup(entry.call, group)
 end
 
+-- The text of a message that leaves to be sorted by other rules. With `Last`, the calls that were merged into a running
+-- survivor would otherwise come back as newer than that.
+local function textToSortAnew(entry)
+  local group = groupOf(entry.call)
+  local survivor = group and group.keepsLast and group.running
+  if not survivor then return entry.text end
+  if survivor.mark == entry.mark then noteWhere(entry.call, group, {awayUntil = now + AWAY_MS}) end
+  return call('ZSCORE', setOf(survivor), entry.mark) and withHeader(entry.text, BEHIND_HEADER, survivor.id) or entry.text
+end
+
 -- `whereabouts` says for an id how much longer its message may be out of sight, or nil if it is gone.
 local function endTimers(mostTimers, whereabouts)
   for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
@@ -160,42 +178,50 @@ local function withoutExpiry(text)
   return changed and withoutExpiry(changed) or text
 end
 
--- The next merged message whose outcome is known, with that in its text, and a function that removes it.
+-- The mark of the next merged message whose outcome is known, and the number of its set. Nil also if too much has to be
+-- cleared away first: then `ended` still exists.
 local function nextMerged()
-  while true do
+  while clearsLeft > 0 do
     local number = call('LINDEX', ended, '0')
     if not number then return end
     local set = setOf({merged = number})
     local mark, arrival = firstIn(set)
     -- A message that was withdrawn is still in the set, and another one may have its mark by now.
-    local entry = mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival and entryOf(mark)
-    if entry then
-      local outcome, text = call('HGET', outcomes, number) or '', entry.text
-      -- The call was made in time, however long its survivor took.
-      if outcome ~= '' then text = withHeader(withoutExpiry(text), 'MERGED_HEADER', outcome) end
-      return entry, text, function()
-        call('ZREM', set, mark)
-        forget(entry)
-      end
-    elseif mark then
+    if mark and (tonumber(call('ZSCORE', order, mark)) or 0) % RANK == arrival then return mark, number end
+    if mark then
       call('ZREM', set, mark)
     else
       call('LPOP', ended)
       call('HDEL', outcomes, number)
     end
+    clearsLeft = clearsLeft - 1
+  end
+  lines.hasWorkLeft = true
+end
+
+-- That message, its text with the outcome, and a function that removes it.
+local function readMerged()
+  local mark, number = nextMerged()
+  if not mark then return end
+  local entry, outcome = entryOf(mark), call('HGET', outcomes, number) or ''
+  -- The call was made in time, however long its survivor took.
+  local text = outcome == '' and entry.text or withHeader(withoutExpiry(entry.text), 'MERGED_HEADER', outcome)
+  return entry, text, function()
+    call('ZREM', setOf({merged = number}), mark)
+    forget(entry)
   end
 end
 
 -- `outcome` is its text, nil while the worker has not made that, or false if the task has ended without one.
--- Returns whether the worker has to say it again, with the text.
-function lines.endSurvivor(name, id, outcome)
+-- Returns whether the worker has to say it again, with the text. See `end-unique.lua` for `isUnshared`.
+function lines.endSurvivor(name, id, outcome, isUnshared)
   local group = groupOf(name)
   if not (group and group.running and group.running.id == id) then return false end
   local isAwaited = call('EXISTS', setOf(group.running)) == 1
   if isAwaited and outcome == nil then return true end
   -- A server that is full lets a script go on once it has written.
   call('HDEL', texts, '')
-  if isAwaited and outcome then
+  if isAwaited and outcome and (group.keepsLast or not isUnshared) then
     addEnded(group.running, outcome)
     group.running = nil
   else

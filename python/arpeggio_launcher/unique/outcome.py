@@ -11,13 +11,14 @@ from typing import Any, Mapping, NamedTuple
 from celery import Task, states
 from celery.utils.serialization import create_exception_cls, ensure_serializable
 from kombu import serialization
-from kombu.exceptions import DecodeError
+from kombu.exceptions import DecodeError, EncodeError
 from kombu.utils.json import JSONEncoder, dumps, loads
 
 from ..large_values.binary import decode_stored, encode_binary, is_array
-from ..shared_with_operator import MERGED_HEADER, MOST_MERGED_RESULT_BYTES
+from ..shared_with_operator import MERGED_HEADER, MOST_MERGED_RESULT_BYTES, UNSHARED_ADVICE
 
 STATUSES = (states.SUCCESS, states.FAILURE, states.IGNORED)
+OTHER_FORMAT = 'JSON cannot hold it, and accept_content lacks the format of results'
 
 
 class Outcome(NamedTuple):
@@ -42,23 +43,28 @@ class _ArraysAsLists(JSONEncoder):
 
 
 class NotShared(Exception):
-    """Only a run of their own gives the merged calls the right value."""
+    """Only a run of their own gives the merged calls the right value. The argument says why."""
 
 
-def text_of(outcome: Outcome, task: Task, is_binary_step: bool = False) -> str | None:
-    """None if the outcome cannot be shared."""
+def text_of(outcome: Outcome, task: Task, is_binary_step: bool = False) -> str:
+    """Raises NotShared."""
     head = {'into': outcome.into, 'status': outcome.status, 'traceback': outcome.traceback}
     if outcome.stored_state:
         head['storedState'] = outcome.stored_state
-    try:
-        if isinstance(outcome.result, BaseException) and outcome.status != states.SUCCESS:
-            fields = _fields_of_error(outcome.result, task)
-        else:
-            fields = (is_binary_step and _as_binary(outcome.result)) or _fields_of_value(outcome.result, task)
-    except NotShared:
-        return None
+    if isinstance(outcome.result, BaseException) and outcome.status != states.SUCCESS:
+        fields = _fields_of_error(outcome.result, task)
+    else:
+        fields = (is_binary_step and _as_binary(outcome.result)) or _fields_of_value(outcome.result, task)
     text: str = dumps({**head, **fields})
-    return text if len(text) <= MOST_MERGED_RESULT_BYTES else None
+    if len(text) > MOST_MERGED_RESULT_BYTES:
+        raise NotShared(f'it has more than {MOST_MERGED_RESULT_BYTES >> 20} MiB')
+    return text
+
+
+def text_of_unshared(into: str, reason: object, task: Task) -> str:
+    """The failure of the merged calls that may not run in the place of their survivor."""
+    text = f'this call was merged into the task {into}, whose outcome cannot be shared: {reason}. {UNSHARED_ADVICE}'
+    return text_of(Outcome(into, states.FAILURE, EncodeError(text)), task)
 
 
 def outcome_in(text: Any, task: Task, is_binary_step: bool = False) -> Outcome:
@@ -102,10 +108,10 @@ def _fields_of_value(value: Any, task: Task) -> dict[str, Any]:
         text = dumps(value)
     except Exception:
         if not encoded and task.backend.serializer != 'json':
-            raise NotShared from None
+            raise NotShared(OTHER_FORMAT) from None
         return encoded or {'unencodable': type(value).__name__, **_as_binary(value)}
     if not encoded and task.backend.serializer != 'json' and loads(text) != value:
-        raise NotShared
+        raise NotShared(OTHER_FORMAT)
     return {'result': value, **encoded}
 
 

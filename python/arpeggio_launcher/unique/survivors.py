@@ -24,7 +24,7 @@ from ..large_values.results import ValueNotStored
 from ..large_values.sources import ValueUnavailable
 from ..pod_status import log
 from ..shared_with_operator import BINARY_HEADER, END_UNIQUE_LUA, MERGED_HEADER, UNIQUE_HEADER
-from .outcome import Outcome, text_of
+from .outcome import NotShared, Outcome, text_of, text_of_unshared
 
 if TYPE_CHECKING:
     from ..books_of_held_messages import Books
@@ -53,8 +53,12 @@ class Survivors:
             error = info.retval
             trace = ''.join(traceback.format_exception(type(error), error, error.__traceback__))
             # The merged calls have their own arguments, and their own place for a result.
-            is_own = isinstance(error, (ValueNotStored, ValueUnavailable))
-            self._report(task, request, None if is_own else Outcome(request.id, states.FAILURE, error, trace))
+            if isinstance(error, ValueUnavailable):
+                self._report(task, request, None)
+            elif isinstance(error, ValueNotStored):
+                self._report(task, request, NotShared('it was not stored'))
+            else:
+                self._report(task, request, Outcome(request.id, states.FAILURE, error, trace))
         return handle(info, task, request, *args, **kwargs)
 
     def report_ignored(
@@ -62,9 +66,10 @@ class Survivors:
     ) -> Any:
         """The lines do not follow a replacement, which may go to any queue."""
         if request.get(UNIQUE_HEADER):
+            is_replaced = replacement_in(info.retval) is not None
             stored_state, meta = request.get(OWN_END) or (None, None)
             outcome = Outcome(request.id, states.IGNORED, meta, stored_state=stored_state)
-            self._report(task, request, outcome if replacement_in(info.retval) is None else None)
+            self._report(task, request, NotShared('it was replaced') if is_replaced else outcome)
         return handle(info, task, request, *args, **kwargs)
 
     def report_if_final(self, request: Request, ending: Ending) -> None:
@@ -110,22 +115,22 @@ class Survivors:
 
         return call_and_report
 
-    def _report(self, task: Task, request: Context, outcome: Outcome | None) -> None:
+    def _report(self, task: Task, request: Context, outcome: Outcome | NotShared | None) -> None:
         """Only once: by the time of a second report, a new call may run under the same id."""
         if not request.get('arpeggio_is_reported'):
             request.arpeggio_is_reported = True
-            make_text = outcome and functools.partial(text_of, outcome, task, bool(request.get(BINARY_HEADER)))
-            self._send(request.get(UNIQUE_HEADER), request.id, make_text)
+            words = None if outcome is None else functools.partial(_words_for, outcome, task, request)
+            self._send(request.get(UNIQUE_HEADER), request.id, words)
 
-    def _send(self, header: Any, task_id: Any, make_text: Callable[[], str | None] | None) -> None:
+    def _send(self, header: Any, task_id: Any, words: Callable[[], tuple[str, str]] | None) -> None:
         def say(*how: str) -> Any:
             return self._end_unique(args=[self._prefix, header, task_id, *how])
 
         try:
-            if make_text and say('Ended') != b'Wanted':
-                return
-            text = make_text() if make_text else None
-            say(*(['Outcome', text] if text else ['Gone']))
+            if not words:
+                say('Gone')
+            elif say('Ended') == b'Wanted':
+                say(*words())
         except Exception as error:  # Nothing here may fail the task.
             log(f'the end of the unique task {task_id} could not be reported, so an equal call may run: {error!r}')
 
@@ -144,6 +149,15 @@ def drop_headers(headers: dict[str, Any], **_: object) -> None:
     """Hears `before_task_publish`. Celery copies headers to a retry, and many apps to all tasks that they send."""
     headers.pop(UNIQUE_HEADER, None)
     headers.pop(MERGED_HEADER, None)
+
+
+def _words_for(outcome: Outcome | NotShared, task: Task, request: Context) -> tuple[str, str]:
+    try:
+        if isinstance(outcome, NotShared):
+            raise outcome
+        return 'Outcome', text_of(outcome, task, bool(request.get(BINARY_HEADER)))
+    except Exception as reason:  # Without a report, an older call would run after this one.
+        return 'Unshared', text_of_unshared(request.id, reason, task)
 
 
 def _may_run_again(task: Task, ending: Ending) -> bool:

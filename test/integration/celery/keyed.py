@@ -88,7 +88,7 @@ def first(self, name, end='id'):
 @app.task(name='last', bind=True)
 def last(self, name, version):
     pass_gate(self, name)
-    return version
+    return ENDS[version](self) if version in ENDS else version
 
 
 @app.task(name='rare', bind=True, rate_limit='1/h')

@@ -230,6 +230,14 @@ def replaced():
     return both_ends('replace')
 
 
+def newest_replaced():
+    name = 'newest-replaced'
+    begun(name, last.delay(name, 1))
+    older, newest = parked(last.delay(name, 2)), parked(last.delay(name, 'replace'))
+    open_gate(name)
+    return [value(newest), type(value(older)).__name__, newest.id in str(value(older)), runs(name)]
+
+
 def pickled():
     return both_ends('set')
 

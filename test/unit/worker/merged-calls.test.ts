@@ -47,7 +47,7 @@ async function reportOf(...given: Parameters<typeof survivor>): Promise<string |
   const ends: SurvivorEnd[] = [];
   const { ports } = portsOf((end) => Promise.resolve(void ends.push(end)));
   await reportSurvivor(survivor(...given), ports);
-  return ends[0] && (ends[0].outcome?.() ?? 'Gone');
+  return ends[0] && `${ends[0].isUnshared === true ? 'Unshared ' : ''}${ends[0].outcome?.() ?? 'Gone'}`;
 }
 
 describe('a survivor', () => {
@@ -70,11 +70,21 @@ describe('a survivor', () => {
   test.each<[string, EndOutcome]>([
     ['is terminated', { kind: 'Revoked', reason: 'terminated' }],
     ['is unknown', { kind: 'NotRegistered' }],
-    ['goes to larger workers', { kind: 'Poisonous', deaths: 1, isTriedElsewhere: true }],
     ['has lost its arguments', { ...boom, kind: 'Failed', exception: celeryException('ValueUnavailable') }],
-    ['has too long a result', { kind: 'Succeeded', resultText: json('x'.repeat(MOST_MERGED_RESULT_BYTES)) }],
   ])('leaves no outcome if it %s', async (_name, outcome) => {
     expect(await reportOf(outcome)).toBe('Gone');
+  });
+
+  test.each<[string, EndOutcome]>([
+    ['is tried again on other workers', { kind: 'Poisonous', deaths: 1, isTriedElsewhere: true }],
+    ['was not stored', { ...boom, kind: 'Failed', exception: celeryException('ValueNotStored') }],
+    ['has more than 8 MiB', { kind: 'Succeeded', resultText: json('x'.repeat(MOST_MERGED_RESULT_BYTES)) }],
+  ])('leaves a failure for older calls in place of an outcome that %s', async (reason, outcome) => {
+    const [, text] = (await reportOf(outcome))?.split('Unshared ') ?? [];
+    const messageText: unknown = expect.stringContaining(
+      `the task first, whose outcome cannot be shared: it ${reason}.`,
+    );
+    expect(received('second', { [mergedHeader]: text }).outcome).toMatchObject({ exception: { messageText } });
   });
 
   test('reports no retry', async () => {

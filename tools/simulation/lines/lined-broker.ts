@@ -31,12 +31,12 @@ export class LinedBroker extends MemoryBroker {
   }
 
   override async find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
-    const parked = [...ids].filter((id) => this.lines.get(queue)?.entries.has(id));
+    const parked = [...ids].filter((id) => (this.lines.get(queue)?.marksOf(id).length ?? 0) > 0);
     return new Set([...(await super.find(queue, ids)), ...parked]);
   }
 
   override async withdraw(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
-    const parked = [...ids].filter((id) => this.lines.get(queue)?.remove(id) !== undefined);
+    const parked = [...ids].filter((id) => (this.lines.get(queue)?.withdraw(id) ?? 0) > 0);
     return new Set([...(await super.withdraw(queue, ids)), ...parked]);
   }
 
@@ -64,9 +64,9 @@ export class LinedBroker extends MemoryBroker {
   }
 
   /** As `end-unique.lua`. */
-  endSurvivor(header: string, id: string, outcome: string | undefined): void {
+  endSurvivor(header: string, id: string, outcome: string | undefined, isUnshared = false): void {
     const [name = '', queue = ''] = header.split(' ');
-    this.lines.get(queue)?.calls.endSurvivor(name, id, outcome);
+    this.lines.get(queue)?.calls.endSurvivor(name, id, outcome, isUnshared);
   }
 
   /** As `take.lua`. A worker whose queue has rules by key must have no other queue, and no tasks. */

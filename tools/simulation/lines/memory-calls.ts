@@ -1,7 +1,7 @@
 import type { UniqueRule } from '#core/traffic/key-rules.ts';
 import { dueIn, RANK, type Entry, type LineSurroundings } from './line-state.ts';
 import type { MemoryTurns, Place } from './memory-turns.ts';
-import type { ReadMessage } from './read-message.ts';
+import { behindHeader, withHeader, type ReadMessage } from './read-message.ts';
 
 const awayMs = 5_000;
 
@@ -67,7 +67,8 @@ export class MemoryCalls {
     const { waiting, running } = group;
     const survivor = waiting ?? running;
     const joins = entry.isOld || (waiting === undefined && rule.keepsLast !== true);
-    if (survivor !== undefined && joins) this.#merge(survivor, entry);
+    if (running !== undefined && running.id === entry.behind) this.#merge(running, entry);
+    else if (survivor !== undefined && joins) this.#merge(survivor, entry);
     else this.#wait(group, entry, rule);
   }
 
@@ -100,6 +101,13 @@ export class MemoryCalls {
     this.#settle(group);
   }
 
+  textToSortAnew(entry: Entry): string {
+    const { keepsLast, running } = this.#groupOf(entry) ?? {};
+    if (keepsLast !== true || running === undefined) return entry.text;
+    if (running.where.entry === entry) this.noteWhere(entry, { awayUntilMs: this.#around.nowMs() + awayMs });
+    return running.merged.has(entry) ? withHeader(entry.text, behindHeader, running.id) : entry.text;
+  }
+
   endTimers(): void {
     for (const name of dueIn(this.#timers, this.#around.nowMs())) {
       const group = this.#groups.get(name)!;
@@ -109,10 +117,10 @@ export class MemoryCalls {
   }
 
   /** Without an outcome a merged message runs in its place. */
-  endSurvivor(name: string, id: string, outcome: string | undefined): void {
+  endSurvivor(name: string, id: string, outcome: string | undefined, isUnshared = false): void {
     const group = this.#groups.get(name);
     if (group?.running?.id !== id) return;
-    if (outcome !== undefined) {
+    if (outcome !== undefined && (group.keepsLast || !isUnshared)) {
       for (const entry of byArrival(group.running.merged)) this.ended.set(entry, outcome);
       group.running.merged.clear();
     }
@@ -130,7 +138,6 @@ export class MemoryCalls {
     const heir = byArrival(merged).at(group.keepsLast ? -1 : 0);
     if (group.waiting !== undefined || heir === undefined) return;
     merged.delete(heir);
-    this.mergedEver -= 1;
     group.waiting = { entry: heir, score: heir.score, sinceMs, dueAtMs, isLined: false, merged };
   }
 

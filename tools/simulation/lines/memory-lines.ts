@@ -70,7 +70,9 @@ export class MemoryLines {
     const before = this.turns.placeIfBack(message);
     const back = wayBack(text, message.key, before);
     const score = back.score ?? (before ? Math.floor(before.score / RANK) : rank) * RANK + this.turns.nextNumber();
-    const mark = this.entries.has(message.id) ? `${message.id}\n${this.turns.nextNumber()}` : message.id;
+    const mark = this.entries.has(message.id)
+      ? `${message.id}\n${String(this.turns.nextNumber()).padStart(14, '0')}`
+      : message.id;
     const entry = { ...message, text, list, score, mark };
     this.entries.set(mark, entry);
     if (entry.hasOutcome) this.calls.ended.set(entry, '');
@@ -93,14 +95,23 @@ export class MemoryLines {
     this.#refusesMerged = false;
   }
 
-  remove(mark: string): string | undefined {
-    const entry = this.entries.get(mark);
-    if (entry === undefined) return undefined;
+  marksOf(id: string): readonly string[] {
+    const namesakes = [...this.entries.keys()].filter((mark) => mark.startsWith(`${id}\n`)).toReversed();
+    return this.entries.has(id) ? [...namesakes, id] : namesakes;
+  }
+
+  /** Returns how many messages had this id. */
+  withdraw(id: string): number {
+    const marks = this.marksOf(id);
+    for (const mark of marks) this.#remove(this.entries.get(mark)!);
+    return marks.length;
+  }
+
+  #remove(entry: Entry): void {
     this.turns.leaveLine(entry);
     this.calls.leave(entry);
-    this.entries.delete(mark);
+    this.entries.delete(entry.mark);
     this.turns.unseatIfEmpty(entry.key);
-    return entry.text;
   }
 
   reading(withinMs: number): Pick<LinesReading, 'parked' | 'startable' | 'merged' | 'nextInMs'> {
@@ -144,7 +155,10 @@ export class MemoryLines {
   returnAll(): void {
     const { list } = this.#options;
     for (const [entry, outcome] of this.calls.ended) list(entry.list).push(this.#removeMerged(entry, outcome));
-    for (const [mark] of inOrder([...this.entries].map(([each, { score }]) => [each, score])).toReversed())
-      list(this.entries.get(mark)!.list).push(this.remove(mark)!);
+    for (const [mark] of inOrder([...this.entries].map(([each, { score }]) => [each, score])).toReversed()) {
+      const entry = this.entries.get(mark)!;
+      list(entry.list).push(this.#options.rules() === undefined ? entry.text : this.calls.textToSortAnew(entry));
+      this.#remove(entry);
+    }
   }
 }

@@ -7,6 +7,7 @@ import { deathsHeader } from '#core/celery/task-message.ts';
 import type { KeyPath, KeyRules, UniqueRule } from '#core/traffic/key-rules.ts';
 
 export const noKey = '';
+export const behindHeader = 'arpeggio_behind';
 
 /** What `read-message.lua` finds in a message that it can read. */
 export interface ReadMessage {
@@ -18,11 +19,17 @@ export interface ReadMessage {
   /** It has been at a worker, or repeats one that has. */
   readonly isOld: boolean;
   readonly hasOutcome: boolean;
+  readonly behind: string | undefined;
 }
 
 interface Envelope {
   readonly body: string;
-  readonly headers: { readonly id: string; readonly task: string; readonly retries: number };
+  readonly headers: {
+    readonly id: string;
+    readonly task: string;
+    readonly retries: number;
+    readonly [behindHeader]?: string;
+  };
 }
 
 export function readMessage(text: string, rules: KeyRules): ReadMessage {
@@ -34,7 +41,7 @@ export function readMessage(text: string, rules: KeyRules): ReadMessage {
   const rule = rules.unique[task];
   const equal = rule?.key === undefined ? { args, kwargs } : at(rule.key);
   const isOld = retries > 0 || uniqueHeader in headers || (decodeTaskId(id)?.attempt ?? 0) > 0;
-  const read = { id, retries, key, isOld, hasOutcome: mergedHeader in headers };
+  const read = { id, retries, key, isOld, hasOutcome: mergedHeader in headers, behind: headers[behindHeader] };
   if (rule === undefined || equal === undefined) return read;
   const name = createHash('sha1').update(JSON.stringify([task, key]) + canonical(equal));
   return { ...read, call: { name: name.digest('hex'), rule } };

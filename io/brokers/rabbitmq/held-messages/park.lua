@@ -25,6 +25,8 @@
 
 -- For so long a parked call is noted: while RabbitMQ may have a copy, and after it was told to forget the message.
 local DOUBTED_SECONDS, ACKNOWLEDGED_SECONDS = '86400', '10'
+-- A message that may be a copy is compared with so many parked ones of its id.
+local COMPARED_NAMESAKES = 8
 local SHUT = {verdict = 'Shut', againMs = 250}
 
 local queue = request.queue
@@ -56,15 +58,20 @@ if request.maxPriority and not isFull then lines.state.maxPriority = request.max
 local wish = cjson.decode(redis.call('HGET', prefix .. 'WISHES_KEY', queue) or '{}')
 local maxPriority = wish.maxPriority or tonumber((wish.arguments or {})['x-max-priority']) or lines.state.maxPriority
 
--- A sender that repeats a message marks it, and may do so long after the first one was acknowledged.
-local function isInLine(message, text)
-  local entry = lines.entryOf(message.id)
-  if not entry or entry.attempt ~= string.match(message.call, '^(.*)#') then return false end
+local function isParkedAs(entry, message, text)
+  if entry.attempt ~= string.match(message.call, '^(.*)#') then return false end
   local isRead, isSame = pcall(function()
     local one, other = cjson.decode(entry.text), cjson.decode(text)
     return one.body == other.body and one.headers.task == other.headers.task and one.headers.eta == other.headers.eta
   end)
   return isRead and isSame
+end
+
+-- A sender that repeats a message marks it, and may do so long after the first one was acknowledged.
+local function isInLine(message, text)
+  for _, mark in ipairs(lines.marksOf(message.id, COMPARED_NAMESAKES)) do
+    if isParkedAs(lines.entryOf(mark), message, text) then return true end
+  end
 end
 
 local function refusalOf(message, text)
