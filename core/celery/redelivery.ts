@@ -84,11 +84,17 @@ export function markRequeued(raw: string): string | undefined {
  */
 export const yieldedHeader = 'arpeggio_yielded';
 
-export function markYielded(raw: string, tag: string): string {
+/** The same for one that a worker hands back before its task has begun. Its key gets that start of its rate back. */
+export const unbegunHeader = 'arpeggio_unbegun';
+
+export const markYielded = (raw: string, tag: string): string => withTag(raw, yieldedHeader, tag);
+export const markUnbegun = (raw: string, tag: string): string => withTag(raw, unbegunHeader, tag);
+
+function withTag(raw: string, header: string, tag: string): string {
   const message = entries(raw);
   const headers = entries(message?.get('headers') ?? '');
   if (message === undefined || headers === undefined) return raw;
-  return objectOf(message.set('headers', objectOf(headers.set(yieldedHeader, stringifyJson(tag)))));
+  return objectOf(message.set('headers', objectOf(headers.set(header, stringifyJson(tag)))));
 }
 
 /**

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { limits } from '#core/base/limits.ts';
 import { givenListsTask, givenValuesHeader, givenValuesTask, markKey } from '#core/celery/large-value.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { yieldedHeader } from '#core/celery/redelivery.ts';
+import { unbegunHeader, yieldedHeader } from '#core/celery/redelivery.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
 import { markLength } from '#core/queue-contents/content-name.ts';
@@ -68,7 +68,7 @@ const constants: Readonly<Record<string, number | string>> = {
   ...{ MESSAGES_A_CALL, REVOKED_MS, SCHEDULE_KEY: keys.schedule, MARKED_KEY: keys.marked, RULES_KEY: keys.traffic },
   ...{ LINES_KEY: keys.lines('').slice(0, -1), LINED_QUEUES_KEY: keys.linedQueues, EARLY_TAGS_KEY: keys.earlyTags('') },
   ...{ BELL_KEY: keys.bell(''), MARK_KEY: markKey, STEP_ID_HEADER: stepIdHeader },
-  ...{ YIELDED_HEADER: yieldedHeader, DEATHS_HEADER: deathsHeader },
+  ...{ YIELDED_HEADER: yieldedHeader, UNBEGUN_HEADER: unbegunHeader, DEATHS_HEADER: deathsHeader },
   ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },
   ...{ WISHES_KEY: keys.wishes, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
   ...{ LOG_NAMESPACE_BYTES: logLimits.namespaceBytes, LOG_AGE_MS: logLimits.ageMs },

@@ -1,5 +1,8 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
+import { handBack } from '../../worker-image/runtime/hand-back.ts';
+import type { WorkerPorts } from '../../worker-image/runtime/worker-ports.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, openLab, type Rules } from './key-lines-lab.ts';
 
@@ -56,6 +59,30 @@ test('all parked messages of one id are found and withdrawn', async () => {
   await tend();
   expect([...(await lines.withdraw('jobs', ['same']))]).toEqual(['same']);
   expect(await tend()).toMatchObject({ parked: 1 });
+});
+
+describe('a start of the rate of a key', () => {
+  const hourly = { perKey: { key: 'task', rateLimit: '1/h' } };
+
+  test('is given back when a worker hands the message back, and only that once', async () => {
+    const { one, taken, broker, worker } = await running(hourly, ['m1', 'm2']);
+    await handBack(taken, { consumer: one, lease: { released: () => undefined } } as unknown as WorkerPorts);
+    expect(idsOf(await one.claim(9))).toBe('m1');
+    await broker.retire('pod', 'Stopped');
+    expect(idsOf(await (await worker('other')).claim(9))).toBe('');
+  });
+
+  test.each([
+    ['is given back for a message that is passed on', markYielded, 'm1'],
+    ['stays used by a task that requeues itself', (text, tag) => markYielded(markRequeued(text)!, tag), ''],
+    ['stays used by a task whose id is sent again', (text) => text, ''],
+  ] satisfies [string, typeof markYielded, string][])('%s', async (_name, mark, next) => {
+    const { one, taken } = await running(hourly, ['m1', 'm2']);
+    const { text, tag } = taken[0]!;
+    const publications = [{ queue: 'jobs', priority: 0, text: mark(text, tag) }];
+    await one.settle([{ publications, results: [], deadLetters: [], tag }]);
+    expect(idsOf(await one.claim(9))).toBe(next);
+  });
 });
 
 describe('one call does a bounded amount of work', () => {

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { yieldedHeader } from '#core/celery/redelivery.ts';
+import { markUnbegun, yieldedHeader } from '#core/celery/redelivery.ts';
 import { trafficRulesOf } from '#core/resources/traffic-rules-of.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
@@ -208,7 +208,10 @@ class Sequence {
 
   async #die(): Promise<void> {
     const held = this.#twins.memory.heldUnder(tagHead(this.#chance.pick(workers)));
-    for (const delivery of held.toReversed()) await this.#twins.handBack(delivery);
+    for (const each of held.toReversed()) {
+      const text = this.#chance.pick([each.text, markUnbegun(each.text, each.tag)]);
+      await this.#twins.handBack({ ...each, text });
+    }
   }
 
   async #withdraw(): Promise<void> {

@@ -1,3 +1,4 @@
+import { markUnbegun } from '#core/celery/redelivery.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
@@ -11,10 +12,14 @@ export async function handBack(
 ): Promise<void> {
   if (deliveries.length === 0) return;
   try {
-    await consumer.handBack(deliveries);
+    await consumer.handBack(deliveries.map(asUnbegun));
     lease.released(deliveries.map(({ tag }) => tag));
   } catch (error) {
     const fields = { error: (error as Error).message };
     log.warn(fields, 'could not hand messages back; trying again before more are taken');
   }
+}
+
+function asUnbegun(delivery: Delivery): Delivery {
+  return delivery.isLined === true ? { ...delivery, text: markUnbegun(delivery.text, delivery.tag) } : delivery;
 }

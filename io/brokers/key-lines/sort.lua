@@ -35,11 +35,12 @@ function lines.admit(text, from)
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
     return false
   end
-  local before, tag = scoreIfBack(message.attempt)
+  local before, tag, startUs = scoreIfBack(message.attempt)
   -- What was sent to the back would be all that its worker ever gets if it came first again. Its key has had its turn,
   -- and unless the task has asked for it, the order within a key stays.
   local hasYielded, isRequeued = false, false
   if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  if before and (hasYielded and not isRequeued or message.headers['UNBEGUN_HEADER'] == tag) then giveStartBack(key, startUs) end
   local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
   -- On RabbitMQ, a message may come back through any list of its queue.

@@ -13,7 +13,7 @@
 --   running          a hash: the number of places by key
 --   places$<worker>  a hash: a tag → the JSON `[key, attempt, call]`. A worker is `<book>\n<head of its tags>`
 --   workers          a sorted set of those with places, by the time when these were checked
---   taken            a hash: `<id>.<retries>` → the lines score, worker and tag. A message that comes back keeps its score
+--   taken            a hash: `<id>.<retries>` → the lines score, start, worker and tag. A message that comes back keeps its score
 -- A place counts while the book has its tag, so no crash leaves one occupied.
 
 -- A worker's own places are checked whenever it asks, those of others so often, and of so many workers in one call.
@@ -103,10 +103,18 @@ local function noteStart(entry, worker, tag)
   local key = entry.key
   call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
   call('HINCRBY', running, key, '1')
-  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, digits(entry.score) .. '\n' .. worker .. '\n' .. tag) end
-  if every > 0 and key ~= NO_KEY then call('ZADD', started, digits(nextStartOf(key)), key) end
+  local startUs = nextStartOf(key)
+  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag) end
+  if startUs > 0 then call('ZADD', started, digits(startUs), key) end
   if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
   lines.notedWorker = worker
+end
+
+-- For a task that has not begun. After a later start of its key it is too late: two tasks would begin too close together.
+local function giveStartBack(key, startUs)
+  if every == 0 or tonumber(call('ZSCORE', started, key)) ~= startUs then return end
+  call('ZADD', started, digits(startUs - every), key)
+  call('ZADD', later, 'XX', '0', key)
 end
 
 -- A Celery worker that acknowledges a message before its task begins keeps the tag in a set that expires with its lease.
@@ -121,10 +129,10 @@ local function checkSoon(worker)
 end
 
 local function scoreIfBack(attempt)
-  local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
+  local score, startUs, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
   checkSoon(worker)
-  return tonumber(score), tag
+  return tonumber(score), tag, tonumber(startUs)
 end
 
 -- Frees the places of a worker whose messages have left its book. Calls `left` for those of unique tasks.

@@ -69,6 +69,7 @@ export class MemoryLines {
     const isSurvivor = this.calls.isSurvivorBack(message);
     const before = this.turns.placeIfBack(message);
     const back = wayBack(text, message.key, before);
+    if (back.isUnbegun === true) this.turns.giveStartBack(message.key, before!.startMs);
     const score = back.score ?? (before ? Math.floor(before.score / RANK) : rank) * RANK + this.turns.nextNumber();
     const mark = this.entries.has(message.id)
       ? `${message.id}\n${String(this.turns.nextNumber()).padStart(14, '0')}`

@@ -1,21 +1,15 @@
 import { burstOf } from '#core/traffic/traffic-rules.ts';
-import { dueIn, inOrder, RANK, rankOf, type Entry, type LineSurroundings } from './line-state.ts';
+import { dueIn, RANK, rankOf, type Entry, type LineSurroundings } from './line-state.ts';
 import { noKey } from './read-message.ts';
+import { firstSeat, lower, type Seat, type Seats } from './seats.ts';
 
 const checkMs = 200;
-
-type Seats = Map<string, number>;
-
-interface Seat {
-  readonly seats: Seats;
-  readonly key: string;
-  readonly score: number;
-}
 
 /** A message at a worker, with the score that it had in its line. */
 export interface Place {
   readonly entry: Entry;
   readonly score: number;
+  readonly startMs: number;
   readonly worker: string;
   readonly tag: string;
 }
@@ -101,6 +95,13 @@ export class MemoryTurns {
     return place;
   }
 
+  giveStartBack(key: string, startMs: number): void {
+    const everyMs = this.#around.rules()?.everyMs;
+    if (everyMs === undefined || this.#startedMs.get(key) !== startMs) return;
+    this.#startedMs.set(key, startMs - everyMs);
+    if (this.#later.has(key)) this.#later.set(key, 0);
+  }
+
   /** Frees the places whose messages have left their books, and calls `left` for each. */
   freePlaces(asker: string | undefined, left: (place: Place) => void): void {
     if (asker !== undefined) this.#returners.add(asker);
@@ -138,7 +139,7 @@ export class MemoryTurns {
       }
       if (!this.#isInRound(seat)) this.#roundEnds.set(rankOf(seat.score), this.#number);
       this.leaveLine(entry);
-      this.#noteStart({ ...taker, entry, score });
+      this.#noteStart({ ...taker, entry, score, startMs: this.nextStartOf(seat.key) });
       if (second !== undefined) this.#seat(this.#turns, seat.key, second[1]);
       return entry;
     }
@@ -219,7 +220,7 @@ export class MemoryTurns {
     const { key } = place.entry;
     this.#places.add(place);
     this.#taken.set(attemptOf(place.entry), place);
-    if (this.nextStartOf(key) > 0) this.#startedMs.set(key, this.nextStartOf(key));
+    if (place.startMs > 0) this.#startedMs.set(key, place.startMs);
     this.#checkedMs.set(place.worker, this.#around.nowMs());
   }
 
@@ -237,13 +238,4 @@ export class MemoryTurns {
       left(place);
     }
   }
-}
-
-function lower(seats: Seats, key: string, score: number): void {
-  seats.set(key, Math.min(score, seats.get(key) ?? Infinity));
-}
-
-function firstSeat(seats: Seats): Seat | undefined {
-  const [first] = inOrder(seats);
-  return first && { seats, key: first[0], score: first[1] };
 }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
-import { yieldedHeader } from '#core/celery/redelivery.ts';
+import { unbegunHeader, yieldedHeader } from '#core/celery/redelivery.ts';
 import { deathsHeader } from '#core/celery/task-message.ts';
 import type { KeyPath, KeyRules, UniqueRule } from '#core/traffic/key-rules.ts';
 
@@ -52,12 +52,13 @@ export function wayBack(
   text: string,
   key: string,
   before: { readonly score: number; readonly tag: string } | undefined,
-): { readonly score?: number; readonly isFirst: boolean } {
+): { readonly score?: number; readonly isFirst: boolean; readonly isUnbegun?: boolean } {
   if (before === undefined) return { isFirst: false };
   const { headers } = JSON.parse(text) as { readonly headers: Readonly<Record<string, unknown>> };
   const isYielded = headers[yieldedHeader] === before.tag;
   const isRequeued = headers['redelivered'] === true && (isYielded || !(deathsHeader in headers));
-  return isRequeued || (isYielded && key === noKey) ? { isFirst: false } : { score: before.score, isFirst: !isYielded };
+  if (isRequeued || (isYielded && key === noKey)) return { isFirst: false };
+  return { score: before.score, isFirst: !isYielded, isUnbegun: isYielded || headers[unbegunHeader] === before.tag };
 }
 
 function keyOf(value: unknown): string {
