@@ -263,10 +263,16 @@ local function noteStart(entry, worker, tag)
   local key = entry.key
   call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
   call('HINCRBY', running, key, '1')
-  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, digits(entry.score) .. '\n' .. worker .. '\n' .. tag) end
-  if every > 0 and key ~= NO_KEY then call('ZADD', started, digits(nextStartOf(key)), key) end
+  local startUs = nextStartOf(key)
+  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag) end
+  if startUs > 0 then call('ZADD', started, digits(startUs), key) end
   if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
   lines.notedWorker = worker
+end
+local function giveStartBack(key, startUs)
+  if every == 0 or tonumber(call('ZSCORE', started, key)) ~= startUs then return end
+  call('ZADD', started, digits(startUs - every), key)
+  call('ZADD', later, 'XX', '0', key)
 end
 local function isHeld(book, tag)
   return call('HEXISTS', book, tag) == 1 or call('SISMEMBER', prefix .. 'arp:early:' .. book, tag) == 1
@@ -276,10 +282,10 @@ local function checkSoon(worker)
   if not returners[worker] then returners[worker], returners[#returners + 1] = true, worker end
 end
 local function scoreIfBack(attempt)
-  local score, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
+  local score, startUs, worker, book, tag = string.match(call('HGET', taken, attempt) or '', '^(%d+)\n(%d+)\n(([^\n]*)\n[^\n]*)\n(.*)')
   if not score or isHeld(book, tag) then return end
   checkSoon(worker)
-  return tonumber(score), tag
+  return tonumber(score), tag, tonumber(startUs)
 end
 local function checkPlaces(worker, left)
   local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
@@ -609,9 +615,10 @@ function lines.admit(text, from)
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
     return false
   end
-  local before, tag = scoreIfBack(message.attempt)
+  local before, tag, startUs = scoreIfBack(message.attempt)
   local hasYielded, isRequeued = false, false
   if before then hasYielded, isRequeued = isSentBack(message.headers, tag) end
+  if before and (hasYielded and not isRequeued or message.headers['arpeggio_unbegun'] == tag) then giveStartBack(key, startUs) end
   local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
   entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
@@ -948,6 +955,7 @@ ERRBACK_HEADER = "arpeggio_errback"
 ON_LOST_HEADER = "arpeggio_on_lost"
 DELIVERIES_HEADER = "arpeggio_deliveries"
 DEATHS_HEADER = "arpeggio_deaths"
+YIELDED_HEADER = "arpeggio_yielded"
 LOST_WITH_HEADER = "arpeggio_lost_with"
 MOST_DEATHS_HEADER = "arpeggio_most_deaths"
 SUSPECT_HEADER = "arpeggio_suspect"

@@ -16,7 +16,7 @@ import { heldOnlyArgument } from '#core/celery/inspection.ts';
 import { celeryReleases, unfitExitCode } from '#core/celery/launcher-terms.ts';
 import { mergedHeader, MOST_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/merged-call.ts';
 import { usualPriorityLists } from '#core/celery/queue-key.ts';
-import { MOST_DEATHS } from '#core/celery/redelivery.ts';
+import { MOST_DEATHS, yieldedHeader } from '#core/celery/redelivery.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { copyField } from '#core/celery/result-copy.ts';
 import { appSettings, replacedBy } from '#core/celery/settings/app-settings.ts';
@@ -110,6 +110,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     ON_LOST_HEADER: message.onLostHeader,
     DELIVERIES_HEADER: message.deliveriesHeader,
     DEATHS_HEADER: message.deathsHeader,
+    YIELDED_HEADER: yieldedHeader,
     LOST_WITH_HEADER: message.lostWithHeader,
     MOST_DEATHS_HEADER: message.mostDeathsHeader,
     SUSPECT_HEADER: message.suspectHeader,

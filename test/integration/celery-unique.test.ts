@@ -49,6 +49,7 @@ const rows = {
   own_end: ["'by hand'", "'by hand'", 1],
   replaced: ["'replaced'", "'replaced'", 2],
   newest_replaced: ['replaced', 'EncodeError', true, 2],
+  requeued: 'awaited',
   rejected: ['Reject', 1],
   revoked_while_waiting: ['REVOKED', 3, 3, 'REVOKED'],
   terminated: [true, 'REVOKED'],

@@ -19,7 +19,7 @@ from ..books_of_held_messages import Books
 from ..message_origin import ORIGIN
 from ..on_redis.held_messages import HeldMessages, Taken
 from ..redis_errors import REDIS_ERRORS
-from ..shared_with_operator import DELIVERIES_HEADER, PRIORITY_SEPARATOR
+from ..shared_with_operator import DELIVERIES_HEADER, PRIORITY_SEPARATOR, YIELDED_HEADER
 from ..suspects.losses import count_in
 from ..unreadable.screening import Screening
 from .book_entries import call_of
@@ -150,6 +150,7 @@ class LinedMessages:
         # As kombu marks it on Redis, so that it goes to the back of its line and does not count as cut off.
         headers = envelope['headers'] = envelope.get('headers') or {}
         envelope['properties']['delivery_info']['redelivered'] = headers['redelivered'] = True
+        headers[YIELDED_HEADER] = taken.tag
         if count_in(headers, DELIVERIES_HEADER) is None:
             headers[DELIVERIES_HEADER] = [headers.get('retries') or 0, 0]
         try:

@@ -15,7 +15,7 @@ from kombu.transport.redis import Channel, QoS
 from ..books_of_held_messages import Books
 from ..orders import Orders
 from ..running_tasks import requests_in_work
-from ..shared_with_operator import DEATHS_HEADER, DELIVERIES_HEADER, TAG_START
+from ..shared_with_operator import DEATHS_HEADER, DELIVERIES_HEADER, TAG_START, YIELDED_HEADER
 from ..suspects.losses import count_in
 from .held_messages import HeldMessages
 
@@ -26,6 +26,7 @@ class LostConnection:
         self._held = held
         self._orders = orders
         self._is_restoring = False
+        self._requeued_tag: str | None = None
         # Messages that could not go back and that kombu itself has booked, such as those of the app's own consumers.
         self._left_behind: set[str] = set()
 
@@ -57,10 +58,16 @@ class LostConnection:
     def keep_place_in_line(
         self, restore: Callable[..., Any], channel: Channel, payload: dict[str, Any], *args: Any, **kwargs: Any
     ) -> Any:
-        """Without a count of deaths, the lines take a redelivered message for one that its task has requeued."""
+        """Without a count of deaths, the lines take a redelivered message for one that its task has requeued.
+
+        With one, they need its tag for that.
+        """
         headers, (_exchange, queue) = payload.get('headers'), args[:2]
-        if self._is_restoring and isinstance(headers, dict) and self._orders.has_key_rules(queue):
-            headers.setdefault(DEATHS_HEADER, [headers.get('retries') or 0, 0])
+        if isinstance(headers, dict) and self._orders.has_key_rules(queue):
+            if self._is_restoring:
+                headers.setdefault(DEATHS_HEADER, [headers.get('retries') or 0, 0])
+            elif self._requeued_tag:
+                headers[YIELDED_HEADER] = self._requeued_tag
         return restore(channel, payload, *args, **kwargs)
 
     def return_left_behind(self, channel: Channel) -> None:
@@ -74,12 +81,15 @@ class LostConnection:
         elif not requeue:
             qos.ack(tag)
         else:
+            self._requeued_tag = tag
             try:
                 reject(qos, tag, requeue)
                 self._books.held.discard(tag)
             except Exception:  # The channel has ended while the task ran.
                 virtual.QoS.ack(qos, tag)
                 self._held.give_up([tag])
+            finally:
+                self._requeued_tag = None
 
 
 def mark_as_unbegun(

@@ -103,6 +103,13 @@ def plain(self, name, tenant):
     return name
 
 
+@app.task(name='patient')
+def patient(name, tenant):
+    if not notes.exists(f'ran:{name}'):
+        raise Reject('too early', requeue=True)
+    return name
+
+
 @app.task(name='early', bind=True, acks_late=False)
 def early(self, name, tenant):
     pass_gate(self, name)

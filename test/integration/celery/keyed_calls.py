@@ -5,7 +5,7 @@ import time
 import traceback
 
 from celery import chord
-from keyed import app, early, echo, errback, first, last, notes, plain, rare
+from keyed import app, early, echo, errback, first, last, notes, patient, plain, rare
 
 WITHIN_SECONDS = 60
 
@@ -79,6 +79,14 @@ def early_mutex():
     seen = one_at_a_time(early, 'early')
     until(lambda: not notes.keys('arp:early:*'))
     return seen
+
+
+def requeued():
+    """A worker has returned the message before. It waits for a later task of its key."""
+    waits = patient.apply_async(('awaited',), {'tenant': 'requeued'}, headers={'arpeggio_deaths': [0, 0]})
+    open_gate('awaited')
+    plain.delay('awaited', tenant='requeued')
+    return value(waits)
 
 
 def turns():
