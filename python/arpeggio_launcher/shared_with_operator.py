@@ -678,7 +678,7 @@ local function returnSome()
 end
 local function removeAll()
   for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
-  call('UNLINK', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, outcomes)
+  call('UNLINK', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
   call('SREM', prefix .. 'arp:lined', queue)
   lines.isRemoved = true
 end

@@ -83,10 +83,12 @@ def early_mutex():
 
 def requeued():
     """A worker has returned the message before. It waits for a later task of its key."""
-    waits = patient.apply_async(('awaited',), {'tenant': 'requeued'}, headers={'arpeggio_deaths': [0, 0]})
+    begun('holder', plain.delay('holder', tenant='requeued'))
+    waits = parked(patient.apply_async(('awaited',), {'tenant': 'requeued'}, headers={'arpeggio_deaths': [0, 0]}))
+    parked(plain.delay('awaited', tenant='requeued'))
     open_gate('awaited')
-    plain.delay('awaited', tenant='requeued')
-    return value(waits)
+    open_gate('holder')
+    return str(value(waits))
 
 
 def turns():
