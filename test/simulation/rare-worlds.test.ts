@@ -87,6 +87,12 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
   ['retries of small runs may overfill their queue', 1_075, /^\[\]$/, { canvases: true, needs: 'RetriesComeBack' }],
   ['a task without a key may pass a suspect', 2_815, /TaskGreedy/, { keys: true, needs: 'SuspectsFirst' }],
   ['a task from before a new key may come back first', 1_946, /TaskGreedy/, { keys: true, needs: 'KeyRulesChanged' }],
+  [
+    'a pod that was just told to take tasks again is not removed by an older reading',
+    5_058,
+    /DepthsRefused/,
+    { keys: true },
+  ],
 ];
 
 test.for(worlds)('%s', async ([, seed, faults, kind = {}]) => {

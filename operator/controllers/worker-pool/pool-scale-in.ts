@@ -21,6 +21,8 @@ type Deps = Pick<ControllerDeps, 'log'>;
 export class PoolScaleIn {
   readonly #deps: Deps;
   readonly #annotator: PodAnnotator;
+  /** The pods that were told to take tasks again, until a reading shows that. An older one would call them idle. */
+  readonly #resumed = new Set<string>();
 
   constructor(deps: Deps, annotator: PodAnnotator) {
     this.#deps = deps;
@@ -42,8 +44,11 @@ export class PoolScaleIn {
     if (!isKnown || (failureOf(connection) !== undefined && wanted < replicas)) {
       return { resting: [], costs: new Map(), replicas: Math.max(wanted, Math.min(replicas, most)) };
     }
-    const plan = planScaleIn(workers, { replicas, wanted, most });
-    await this.#tellWhoRests(connection.connection, workers, new Set(plan.resting));
+    for (const { uid, restMs } of workers) if (restMs === 0) this.#resumed.delete(uid);
+    const pods = workers.map((pod) => (this.#resumed.has(pod.uid) ? { ...pod, isResting: false } : pod));
+    const plan = planScaleIn(pods, { replicas, wanted, most });
+    const resting = plan.resting.filter((uid) => !this.#resumed.has(uid));
+    await this.#tellWhoRests(connection.connection, workers, new Set(resting));
     await this.#mark(workers, plan.costs);
     return plan;
   }
@@ -59,6 +64,7 @@ export class PoolScaleIn {
   ): Promise<void> {
     const toRest = workers.filter(({ uid, restMs }) => resting.has(uid) && restMs < renewBelowMs);
     const toResume = workers.filter(({ uid, restMs }) => !resting.has(uid) && restMs > 0);
+    for (const { uid } of toResume) this.#resumed.add(uid);
     try {
       if (toRest.length > 0) {
         await broker.rest(
