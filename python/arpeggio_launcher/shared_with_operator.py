@@ -381,6 +381,7 @@ end
 local function noteWhere(name, group, where)
   local survivor = group.running
   survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
+  survivor.wasScheduled = where.wasScheduled
   settleGroup(name, group)
 end
 local function admitCall(group, entry, unique, message)
@@ -435,19 +436,15 @@ local function leaveGroup(entry)
   end
   settleGroup(entry.call, group)
 end
-local function textToSortAnew(entry)
-  local group = groupOf(entry.call)
-  local survivor = group and group.keepsLast and group.running
-  if not survivor then return entry.text end
-  if survivor.mark == entry.mark then noteWhere(entry.call, group, {awayUntil = now + AWAY_MS}) end
-  return call('ZSCORE', setOf(survivor), entry.mark) and withHeader(entry.text, BEHIND_HEADER, survivor.id) or entry.text
-end
-local function endTimers(mostTimers, whereabouts)
+local function endTimers(mostTimers, isInSchedule)
   for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
     local group = groupOf(name) or {}
-    if group.running and group.running.awayUntil then
-      local forMs = whereabouts(group.running.id)
-      if forMs then group.running.awayUntil = now + forMs else loseRunning(group) end
+    local survivor = group.running
+    if survivor and survivor.awayUntil then
+      local mayCome = survivor.wasScheduled or lines.unsorted > 0
+      survivor.wasScheduled = isInSchedule(survivor.id) or nil
+      local forMs = survivor.wasScheduled and SCHEDULED_MS or mayCome and AWAY_MS
+      if forMs then survivor.awayUntil = now + forMs else loseRunning(group) end
     end
     settleGroup(name, group)
   end
@@ -612,7 +609,7 @@ function lines.admit(text, from)
   local group = groupOf(name)
   local isSurvivor = isSurvivorBack(group, message)
   if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
-    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
+    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
     return false
   end
   local before, tag, startUs = scoreIfBack(message.attempt)
@@ -718,7 +715,7 @@ function lines.tend(endings, worker)
   seatDue(PORTION)
   endTimers(PORTION, function(id)
     schedule = schedule or openSchedule()
-    return schedule.named(cjson.encode(id))[1] and SCHEDULED_MS or lines.unsorted > 0 and AWAY_MS
+    return schedule.named(cjson.encode(id))[1] ~= nil
   end)
 end
 local MERGED_FIRST_MS = 1000

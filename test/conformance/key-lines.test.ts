@@ -161,6 +161,30 @@ describe('unique', () => {
     expect(await tend()).toMatchObject({ parked: 0, merged: 2 });
   });
 
+  test.each([
+    ['arrives', 'one'],
+    ['was cancelled', 'two'],
+  ])('a retry that has just left the schedule is waited for: if it %s, %s runs', async (fate, runs) => {
+    const { send, worker, tend, client } = await lab({ unique: [{ task: 'work' }] });
+    const [one, timers] = [await worker(), 'arp:lines:jobs$timers'];
+    const lookNow = async (): Promise<unknown> => {
+      await client.zunionstore(timers, 1, timers, 'WEIGHTS', 0);
+      return tend();
+    };
+    await send([call('one'), call('two')]);
+    const first = await one.claim(9);
+    await send([call('one', '[]', '{}', { retries: 1, eta: '2400-01-01T00:00:00Z' })]);
+    await one.end(first);
+    await tend();
+    await lookNow();
+    await client.del(await client.keys('arp:eta:*'));
+    await lookNow();
+    // However slowly this test runs, the wait does not end by itself.
+    await client.zunionstore(timers, 1, timers, 'WEIGHTS', 2);
+    await (fate === 'arrives' ? send([call('one', '[]', '{}', { retries: 1 })]) : lookNow());
+    expect(idsOf(await one.claim(9))).toBe(runs);
+  });
+
   test('a survivor without equal calls leaves nothing behind, also if it reports after its tag has gone', async () => {
     const { send, worker, lines, tend, client } = await lab({ unique: [{ task: 'work' }] });
     const one = await worker();

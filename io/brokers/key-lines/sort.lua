@@ -32,7 +32,7 @@ function lines.admit(text, from)
   local group = groupOf(name)
   local isSurvivor = isSurvivorBack(group, message)
   if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
-    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS}) end
+    if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
     return false
   end
   local before, tag, startUs = scoreIfBack(message.attempt)
@@ -159,6 +159,6 @@ function lines.tend(endings, worker)
   seatDue(PORTION)
   endTimers(PORTION, function(id)
     schedule = schedule or openSchedule()
-    return schedule.named(cjson.encode(id))[1] and SCHEDULED_MS or lines.unsorted > 0 and AWAY_MS
+    return schedule.named(cjson.encode(id))[1] ~= nil
   end)
 end

@@ -6,7 +6,8 @@
 --     waiting        the survivor that has not begun: its `mark`, its `score` in the line, `since` and `dueAt`, `isLined`,
 --                    and `merged`, the number of its set
 --     running        the survivor that has begun: its `id`, `retries` and `merged`, and where it is. That is `book` and
---                    `tag` at a worker, `mark` in a line again, or nowhere in sight until `awayUntil`
+--                    `tag` at a worker, `mark` in a line again, or nowhere in sight until `awayUntil`. It
+--                    `wasScheduled` if it was last seen in the schedule
 --   timers           a sorted set: these names, by the millisecond of `dueAt` or `awayUntil`
 --   merged$<number>  a sorted set: the marks of merged messages, by their numbers of arrival
 --   ended            a list: the numbers of the sets whose survivor has ended, the oldest first
@@ -82,6 +83,7 @@ end
 local function noteWhere(name, group, where)
   local survivor = group.running
   survivor.book, survivor.tag, survivor.mark, survivor.awayUntil = where.book, where.tag, where.mark, where.awayUntil
+  survivor.wasScheduled = where.wasScheduled
   settleGroup(name, group)
 end
 
@@ -156,13 +158,17 @@ local function textToSortAnew(entry)
   return call('ZSCORE', setOf(survivor), entry.mark) and withHeader(entry.text, BEHIND_HEADER, survivor.id) or entry.text
 end
 
--- `whereabouts` says for an id how much longer its message may be out of sight, or nil if it is gone.
-local function endTimers(mostTimers, whereabouts)
+-- A survivor that has left the schedule since the last look may be on its way through RabbitMQ. One that is among the
+-- unsorted messages is not gone either.
+local function endTimers(mostTimers, isInSchedule)
   for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
     local group = groupOf(name) or {}
-    if group.running and group.running.awayUntil then
-      local forMs = whereabouts(group.running.id)
-      if forMs then group.running.awayUntil = now + forMs else loseRunning(group) end
+    local survivor = group.running
+    if survivor and survivor.awayUntil then
+      local mayCome = survivor.wasScheduled or lines.unsorted > 0
+      survivor.wasScheduled = isInSchedule(survivor.id) or nil
+      local forMs = survivor.wasScheduled and SCHEDULED_MS or mayCome and AWAY_MS
+      if forMs then survivor.awayUntil = now + forMs else loseRunning(group) end
     end
     settleGroup(name, group)
   end
