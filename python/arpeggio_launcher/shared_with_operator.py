@@ -436,6 +436,13 @@ local function leaveGroup(entry)
   end
   settleGroup(entry.call, group)
 end
+local function textToSortAnew(entry)
+  local group = groupOf(entry.call)
+  local survivor = group and group.keepsLast and group.running
+  if not survivor then return entry.text end
+  if survivor.mark == entry.mark then noteWhere(entry.call, group, {awayUntil = now + AWAY_MS}) end
+  return call('ZSCORE', setOf(survivor), entry.mark) and withHeader(entry.text, BEHIND_HEADER, survivor.id) or entry.text
+end
 local function endTimers(mostTimers, isInSchedule)
   for _, name in ipairs(call('ZRANGEBYSCORE', timers, '-inf', digits(now), 'LIMIT', 0, mostTimers)) do
     local group = groupOf(name) or {}
@@ -487,9 +494,14 @@ end
 function lines.endSurvivor(name, id, outcome, isUnshared)
   local group = groupOf(name)
   if not (group and group.running and group.running.id == id) then return false end
-  local isAwaited = call('EXISTS', setOf(group.running)) == 1
+  local copy = group.running.mark
+  local isAwaited = copy or call('EXISTS', setOf(group.running)) == 1
   if isAwaited and outcome == nil then return true end
   call('HDEL', texts, '')
+  if copy then
+    leaveLine(group.key, copy)
+    merge(group.running, copy)
+  end
   if isAwaited and outcome and (group.keepsLast or not isUnshared) then
     addEnded(group.running, outcome)
     group.running = nil
@@ -2263,7 +2275,7 @@ if not name then return 'Done' end
 local base = prefix .. 'arp:lines:' .. queue .. '$'
 local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
 local alone = not group.waiting and group.running
-if alone and alone.id == id and redis.call('EXISTS', base .. 'merged$' .. alone.merged) == 0 then
+if alone and alone.id == id and not alone.mark and redis.call('EXISTS', base .. 'merged$' .. alone.merged) == 0 then
   redis.call('HDEL', base .. 'calls', name)
   if alone.awayUntil then redis.call('ZREM', base .. 'timers', name) end
   return 'Done'

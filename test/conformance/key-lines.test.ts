@@ -224,6 +224,23 @@ describe('unique', () => {
     expect(idsOf(await one.claim(9))).toBe('v2');
   });
 
+  test.each(['before', 'after'])(
+    'a survivor that reports when its message is back already does not run beside a call from %s that',
+    async (when) => {
+      const { send, worker, lines, broker, tend } = await lab({ unique: [{ task: 'work', keep: 'Last' }] });
+      await send([call('v1')]);
+      const [first] = await (await worker('dying')).claim(9);
+      if (when === 'before') await send([call('v2')]);
+      await broker.retire('dying', 'Stopped');
+      await tend();
+      await lines.endSurvivor({ header: headerOf(first, uniqueHeader), id: 'v1', outcome: () => '{"result":1}' });
+      if (when === 'after') await send([call('v2')]);
+      const taken = await (await worker()).claim(9);
+      const outcomes = Object.fromEntries(taken.map((each) => [idsOf([each]), headerOf(each, mergedHeader)]));
+      expect(outcomes).toEqual({ v1: '{"result":1}', v2: '' });
+    },
+  );
+
   test('a merged call that is withdrawn after its survivor has ended leaves no key of Redis', async () => {
     const { send, worker, lines, setRules, tend, client } = await lab({ unique: [{ task: 'work' }] });
     await send([call('one'), call('two')]);

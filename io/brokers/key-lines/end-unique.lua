@@ -19,7 +19,7 @@ if not name then return 'Done' end
 local base = prefix .. 'LINES_KEY' .. queue .. '$'
 local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
 local alone = not group.waiting and group.running
-if alone and alone.id == id and redis.call('EXISTS', base .. 'merged$' .. alone.merged) == 0 then
+if alone and alone.id == id and not alone.mark and redis.call('EXISTS', base .. 'merged$' .. alone.merged) == 0 then
   redis.call('HDEL', base .. 'calls', name)
   if alone.awayUntil then redis.call('ZREM', base .. 'timers', name) end
   return 'Done'

@@ -223,10 +223,16 @@ end
 function lines.endSurvivor(name, id, outcome, isUnshared)
   local group = groupOf(name)
   if not (group and group.running and group.running.id == id) then return false end
-  local isAwaited = call('EXISTS', setOf(group.running)) == 1
+  -- Its worker was taken for dead, and its message has come back. That must not run beside the next survivor.
+  local copy = group.running.mark
+  local isAwaited = copy or call('EXISTS', setOf(group.running)) == 1
   if isAwaited and outcome == nil then return true end
   -- A server that is full lets a script go on once it has written.
   call('HDEL', texts, '')
+  if copy then
+    leaveLine(group.key, copy)
+    merge(group.running, copy)
+  end
   if isAwaited and outcome and (group.keepsLast or not isUnshared) then
     addEnded(group.running, outcome)
     group.running = nil

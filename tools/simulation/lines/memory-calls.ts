@@ -120,6 +120,11 @@ export class MemoryCalls {
   endSurvivor(name: string, id: string, outcome: string | undefined, isUnshared = false): void {
     const group = this.#groups.get(name);
     if (group?.running?.id !== id) return;
+    const copy = group.running.where.entry;
+    if (copy !== undefined) {
+      this.#turns.leaveLine(copy);
+      this.#merge(group.running, copy);
+    }
     if (outcome !== undefined && (group.keepsLast || !isUnshared)) {
       for (const entry of byArrival(group.running.merged)) this.ended.set(entry, outcome);
       group.running.merged.clear();
