@@ -20,6 +20,7 @@ const pods: BoundProcess[] = [];
 const switches: TcpSwitch[] = [];
 const patience = { timeout: 90_000, interval: 50 };
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, patience);
+const expires = '2020-01-01T00:00:00+00:00';
 const mutex = { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } } as const;
 let client: ReturnType<typeof server.client>;
 let transport: AmqpTransport;
@@ -62,18 +63,23 @@ async function start(podUid: string, queue: string, options: Partial<LaunchOptio
   return { pod, cuts, book: keys.book(`here:ml:cpu:${podUid}.1`).unacked };
 }
 
-function textOf(row: string, name: string, more: object = {}, task = 'work'): string {
-  const text = call(`${row}:${name}`, JSON.stringify([row, name]), JSON.stringify({ tenant: name[0], ...more }), {
-    task,
-  });
+function textOf(row: string, name: string, more: object = {}, headers: object = {}): string {
+  const kwargs = JSON.stringify({ tenant: name[0], ...more });
+  const text = call(`${row}:${name}`, JSON.stringify([row, name]), kwargs, headers);
   return text.replace('"properties":{', '$&"delivery_tag":"","delivery_info":{"exchange":"","routing_key":null},');
 }
+
+/** The queue of a message, and its headers. */
+type Way = { readonly to?: string } & Readonly<Record<string, unknown>>;
 
 /** One row of a test. The id of a task is `<row>:<name>`. */
 function rowOn(queue: string, title: string, expect: ExpectStatic) {
   const row = `${queue}-${title}`;
-  const send = async (names: string, more: object = {}, { task = 'work', to = queue } = {}): Promise<void> => {
-    const messages = names.split(' ').map((name) => ({ queue: to, priority: 0, text: textOf(row, name, more, task) }));
+  const send = async (names: string, more: object = {}, way: Way = {}): Promise<void> => {
+    const { to = queue, ...headers } = way;
+    const messages = names
+      .split(' ')
+      .map((name) => ({ queue: to, priority: 0, text: textOf(row, name, more, headers) }));
     expect(new Set(await transport.publish(messages))).toEqual(new Set(['Taken']));
   };
   const begun = (): Promise<string[]> => client.lrange(row, 0, -1);
@@ -84,6 +90,7 @@ function rowOn(queue: string, title: string, expect: ExpectStatic) {
     open: () => client.set(`${row}:gate`, '1'),
     haveBegun: (names: string) => until(async () => expect((await begun()).join(' ')).toBe(names)),
     returns: (name: string, result: unknown) => until(async () => expect(await stored(name)).toMatchObject({ result })),
+    endsAs: (name: string, status: string) => until(async () => expect(await stored(name)).toMatchObject({ status })),
     areParked: (count: number) => until(async () => expect(await client.hlen(`${keys.lines(queue)}texts`)).toBe(count)),
   };
 }
@@ -184,9 +191,10 @@ describe.concurrent('a worker that takes from lines', () => {
     const python = (source: string) => runPython({ app, redisUrl: server.url(), amqpUrl: rabbit.url }, source);
     let book = '';
     let cuts: readonly (() => void)[] = [];
+    let pod: BoundProcess;
     beforeAll(async () => {
       await setRules('main', rules);
-      ({ book, cuts } = await start('pod-main', 'main', { concurrency: 2 }));
+      ({ book, cuts, pod } = await start('pod-main', 'main', { concurrency: 2 }));
     });
 
     test('a retry finds its way back, and a chord with merged members ends', async ({ expect }) => {
@@ -217,6 +225,40 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await Promise.all([returns('a', 'a'), returns('a0', 'a199'), returns('a198', 'a199')]);
       await areParked(0);
       await haveBegun('a a199');
+    });
+
+    test('an older call runs for those that are expired or revoked, and fails with one that is poison', async ({
+      expect,
+    }) => {
+      const [gone, poison] = [rowOn('main', 'gone', expect), rowOn('main', 'poison', expect)];
+      const task = 'reindex';
+      await setRules('main', { ...rules, paused: true });
+      await gone.send('a1 a2 a3', {}, { task });
+      await gone.send('a4', {}, { task, expires });
+      await poison.send('b1', {}, { task });
+      await poison.send('b2', {}, { task, arpeggio_deaths: [0, 3] });
+      await gone.areParked(6);
+      await python(
+        `assert app.control.revoke('${gone.row}:a3', destination=['celery@pod-main'], reply=True, timeout=90)`,
+      );
+      await setRules('main', rules);
+      await Promise.all([gone.returns('a1', 'a2'), gone.endsAs('a3', 'REVOKED'), gone.endsAs('a4', 'REVOKED')]);
+      for (const name of ['b1', 'b2']) await poison.returns(name, { exc_type: 'PoisonMessage' });
+      expect([await gone.begun(), await poison.begun()]).toEqual([['a2'], []]);
+      await until(async () => expect(await client.lpop(keys.dead('main'))).toContain(`${poison.row}:b2`));
+    });
+
+    test('a plain message may expire while a task that was acknowledged early keeps its key', async ({ expect }) => {
+      const { send, gate, open, haveBegun, endsAs } = rowOn('main', 'early', expect);
+      await send('a1 a2', gate, { task: 'early' });
+      await haveBegun('a1');
+      await send('late', {}, { to: 'main-plain', expires });
+      await endsAs('late', 'REVOKED');
+      await send('plain', {}, { to: 'main-plain' });
+      await haveBegun('a1 plain');
+      await open();
+      await haveBegun('a1 plain a2');
+      await until(async () => expect(await client.hlen(book)).toBe(0));
     });
 
     test('a requeued message goes to the back of its line, and an unreadable one becomes a dead letter', async ({
@@ -310,6 +352,26 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await send('plain', {}, { to: 'main-plain' });
       await until(async () => expect(await begun()).toContain('plain'));
       expect(await begun()).toEqual(['a1', 'plain']);
+    });
+
+    test('a task that a cold shutdown cuts off is the first of its key again', async ({ expect }) => {
+      const { row, send, gate, haveBegun, areParked } = rowOn('main-plain', 'cold', expect);
+      await setRules('main-plain', mutex);
+      await send('a1', gate);
+      await haveBegun('a1');
+      await send('a2'); // By the time that it is parked, the main process has heard of the first one's start.
+      await areParked(1);
+      pod.child.kill('SIGQUIT');
+      await vi.waitUntil(() => pod.child.exitCode !== null, patience);
+      await operator.retire('pod-main', 'Stopped');
+      await until(async () => {
+        await operator.tendLines('main-plain');
+        expect(await client.zrange(`${keys.lines('main-plain')}line$=a`, '0', '-1')).toEqual([
+          `${row}:a1`,
+          `${row}:a2`,
+        ]);
+      });
+      expect(await client.exists(`celery-task-meta-${row}:a1`)).toBe(0);
     });
   });
 });

@@ -108,7 +108,8 @@ class RabbitIntake(Intake):
         return self._subscriptions.may_still_receive()
 
     def tag_of(self, request: Request) -> str:
-        tag: str = request.message.book_tag
+        # An expired or revoked request ends before its message is entered.
+        tag: str = getattr(request.message, 'book_tag', '')
         return tag
 
     def queue_of(self, request: Request) -> str:

@@ -194,6 +194,7 @@ def terminated():
     revoked_everywhere(survivor, terminate=True)
     until(lambda: runs('terminated') == 2)
     open_gate('terminated')
+    until(survivor.ready)
     return [value(merged) == merged.id, survivor.state]
 
 

@@ -34,6 +34,11 @@ def rated(*args, **kwargs):
     return work(*args, **kwargs)
 
 
+@app.task(name='early', acks_late=False)
+def early(*args, **kwargs):
+    return work(*args, **kwargs)
+
+
 @app.task(name='reindex')
 def reindex(*args, **kwargs):
     return work(*args, **kwargs)
