@@ -2,7 +2,7 @@ import type { Chance } from './kernel/chance.ts';
 import type { FaultKind } from './kernel/faults.ts';
 import type { CanvasSize } from './canvas/random-canvas.ts';
 import { withEscalation, type Escalation } from './escalation.ts';
-import type { KeySwarm } from './keys/key-swarm.ts';
+import type { KeySwarm } from './keys/drawn-calls.ts';
 import { drawPool, poolOccasions, type PoolSwarm } from './pools/pool-swarm.ts';
 import { withWeights } from './pools/queue-weights.ts';
 import type { SentSwarm } from './sent/sent-swarm.ts';

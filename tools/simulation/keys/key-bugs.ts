@@ -8,7 +8,8 @@ import type { QueueLimits } from '../pools/queue-limits.ts';
 import { replaced } from '../replaced.ts';
 import type { SeedOptions } from '../seed-run.ts';
 import type { Swarm } from '../swarm.ts';
-import { uniqueTask, type KeySwarm } from './key-swarm.ts';
+import type { KeySwarm } from './drawn-calls.ts';
+import { uniqueTask } from './key-swarm.ts';
 
 const key = 'kwargs.tenant';
 const mutex = worlds({ perKey: { key, maxInFlight: 1 } }, { unique: 0 });

@@ -4,19 +4,6 @@ import type { PoolSwarm } from '../pools/pool-swarm.ts';
 import type { LimitChange } from '../pools/queue-limits.ts';
 import type { Swarm } from '../swarm.ts';
 
-/** What a Celery client sends straight to a queue with rules by key. */
-export interface KeySwarm {
-  readonly calls: number;
-  readonly fromMs: number;
-  /** Calls come in bursts within this time. */
-  readonly withinMs: number;
-  /** The share of the calls whose task is `uniqueTask`. */
-  readonly unique: number;
-  /** The shares of the calls that fail, ask for a retry, expire, or are revoked or dropped. */
-  readonly troubled: number;
-  readonly priorities: readonly number[];
-}
-
 export const [plainTask, uniqueTask] = ['work', 'once'];
 
 /** The same world with a pool, whose one queue has rules by key that change and go, and with plain calls beside Workflows. */

@@ -3,7 +3,7 @@ import { CallerJudge } from '../oracle/caller-judge.ts';
 import { KeyJudge } from '../oracle/key-judge.ts';
 import { usualQueue } from '../queues.ts';
 import type { Surroundings } from '../surroundings.ts';
-import type { KeySwarm } from './key-swarm.ts';
+import type { KeySwarm } from './drawn-calls.ts';
 import { PlainClient } from './plain-client.ts';
 
 /** A survivor that has vanished is waited for 5 s, and the operator tends every second. */

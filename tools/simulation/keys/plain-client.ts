@@ -8,7 +8,8 @@ import { epochMs } from '../kernel/timeline.ts';
 import type { CallerJudge } from '../oracle/caller-judge.ts';
 import { usualQueue } from '../queues.ts';
 import type { Surroundings } from '../surroundings.ts';
-import { plainTask, uniqueTask, type KeySwarm } from './key-swarm.ts';
+import type { KeySwarm } from './drawn-calls.ts';
+import { plainTask, uniqueTask } from './key-swarm.ts';
 
 const troubles = ['Fails', 'Retries', 'Expires', 'Revoked', 'Dropped'] as const;
 
