@@ -1,7 +1,8 @@
 import { defined } from '#core/base/defined.ts';
+import { keyRulesOf } from '#core/resources/key-rules-of.ts';
 import type { WorkerEnd } from '#io/brokers/broker.ts';
 import type { Pod } from '../observed/observed-objects.ts';
-import { isEndedPod } from '../observed/pod-facts.ts';
+import { isEndedPod, workerOf } from '../observed/pod-facts.ts';
 import { podUidGroup } from '../observed/reflectors.ts';
 import { isWorkerDown, workerEndOf } from '../observed/worker-end.ts';
 import type { ConnectionWork, Job, JobDeps, JobScope } from './job.ts';
@@ -15,6 +16,8 @@ interface GonePod {
 
 /** How long a pod that the cluster does not know may take to appear: the watch may not have reported it yet. */
 const unknownForMs = 3_000;
+/** A kubelet lets the containers of a pod that was deleted with force live for two seconds after it has noticed that. */
+const outlivesPodMs = 4_000;
 /** How many ends of pods are remembered. Fewer pods than this go while a broker is away. */
 const mostEnds = 10_000;
 
@@ -32,15 +35,28 @@ const mostEnds = 10_000;
 export const returnLostMessages: Job = (deps, scopesIn) => {
   // How pods ended that the cluster no longer shows, the latest last. The broker may have been away at that time.
   const ends = new Map<string, WorkerEnd>();
-  const close = deps.reflectors.pods.subscribe(({ object, previous }) => {
+  const waits = new Set<() => void>();
+  const retireWhenSafe = (pod: Pod, gone: GonePod, scope: JobScope): void => {
+    if (!mayBreakMutex(pod, scope)) return void retire(gone, scope, deps);
+    const stop = deps.timers.after(outlivesPodMs, () => {
+      waits.delete(stop);
+      if (!scope.hasEnded()) void retire(gone, scope, deps);
+    });
+    waits.add(stop);
+  };
+  const unsubscribe = deps.reflectors.pods.subscribe(({ object, previous }) => {
     const pod = object ?? previous;
     if (pod?.metadata.uid === undefined || (object !== undefined && !isEndedPod(object))) return;
     const gone = { uid: pod.metadata.uid, end: workerEndOf(pod) };
     const [oldest] = ends.set(gone.uid, gone.end).keys();
     if (ends.size > mostEnds && oldest !== undefined) ends.delete(oldest);
     // A pod serves one connection of its namespace. Which one is no longer known, so all of them are asked; there are few.
-    for (const scope of scopesIn(pod.metadata.namespace ?? '')) void retire(gone, scope, deps);
+    for (const scope of scopesIn(pod.metadata.namespace ?? '')) retireWhenSafe(pod, gone, scope);
   });
+  const close = (): void => {
+    unsubscribe();
+    for (const stop of waits) stop();
+  };
   return { close, onConnection: (scope) => watchHolders(ends, scope, deps) };
 };
 
@@ -84,6 +100,12 @@ function retire({ uid, end, upTo }: GonePod, { connection, attempt }: JobScope, 
     const fields = { ...connection.ref, ...defined({ worker }), podUid: uid, workerEnd: end, messages: moved };
     if (moved > 0) deps.log.info(fields, 'returned the tasks of a worker that is gone to their queue');
   });
+}
+
+/** Whether the worker of a pod that is gone may still run a task that must not run twice at once. */
+function mayBreakMutex(pod: Pod, scope: JobScope): boolean {
+  const wasRunning = !isEndedPod(pod) && workerOf(pod)?.state?.running !== undefined;
+  return wasRunning && scope.queues().some(({ spec }) => keyRulesOf(spec) !== undefined);
 }
 
 /** Whether a worker may be running in the pod, as far as the cluster knows. */

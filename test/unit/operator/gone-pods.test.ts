@@ -13,14 +13,15 @@ const heldBy = (podUid: string, incarnation = 1) => ({ podUid, incarnation, queu
 
 /** The job on an open connection. `world.pods` is what the cluster shows of any UID. */
 function watch() {
-  const world = { hasLease: false, pods: [] as object[], retired: [] as unknown[][] };
+  const world = { hasLease: false, pods: [] as object[], queues: [] as object[], retired: [] as unknown[][] };
   const broker = {
     hasLease: () => Promise.resolve(world.hasLease),
     retire: (...told: unknown[]) => Promise.resolve(world.retired.push(told)),
   };
   let hear: (change: Change<Pod>) => void = () => undefined;
   const pods = { subscribe: (listener: typeof hear) => ((hear = listener), () => undefined), group: () => world.pods };
-  const [bench, connection] = [benchOf({ returnLostMessages }, { reflectors: { pods } }), { ref, broker }];
+  const reflectors = { pods, taskQueues: { group: () => world.queues } };
+  const [bench, connection] = [benchOf({ returnLostMessages }, { reflectors }), { ref, broker }];
   bench.open(connection);
   const readFor = async (ms: number, taken: readonly ReturnType<typeof heldBy>[]): Promise<void> => {
     for (let passedMs = 0; passedMs < ms; passedMs += 250) {
@@ -56,6 +57,23 @@ test('the broker is told whether a pod was asked to go', () => {
     ['scaled', 'Stopped', undefined],
     ['evicted', 'Died', undefined],
   ]);
+});
+
+test('with a rule by key, a pod that was deleted with force keeps its tasks until its kubelet has killed it', async () => {
+  const { world, bench, hear } = watch();
+  const vanish = (uid: string, state: object): void =>
+    hear({
+      key: uid,
+      previous: { metadata: metadata(uid), status: { containerStatuses: [{ name: 'worker', state }] } },
+    });
+  vanish('without-rule', { running: {} });
+  world.queues = [{ metadata: metadata('q'), spec: { connection: ref.name, perKey: { key: 'task' } } }];
+  vanish('forced', { running: {} });
+  vanish('ended', { terminated: { exitCode: 0 } });
+  await bench.clock.pause(3_000);
+  expect(world.retired.map(([uid]) => uid)).toEqual(['without-rule', 'ended']);
+  await bench.clock.pause(2_000);
+  expect(world.retired.at(-1)).toEqual(['forced', 'Stopped', undefined]);
 });
 
 test('what a crashed worker held goes back while its container waits to be started again', async () => {
