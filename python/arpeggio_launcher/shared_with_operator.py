@@ -31,6 +31,20 @@ local function openLines(prefix, queue, rule, time)
     state.number = state.number + 1
     return state.number
   end
+  local writes = {}
+  local function callLater(command, key, field, value)
+    local write = writes[key]
+    if not write or write[1] ~= command or #write > 1000 then
+      write = {command, key}
+      writes[key], writes[#writes + 1] = write, write
+    end
+    write[#write + 1] = field
+    write[#write + 1] = value
+  end
+  local function sendWrites()
+    for _, write in ipairs(writes) do call(unpack(write)) end
+    writes = {}
+  end
   local function entryOf(mark)
     local entry = call('HGET', texts, mark)
     if not entry then return end
@@ -46,9 +60,10 @@ local function openLines(prefix, queue, rule, time)
     call('ZADD', order, digits(entry.score), entry.mark)
     state.bytes = state.bytes + #entry.text
   end
-  local function forget(entry)
-    call('HDEL', texts, entry.mark)
-    call('ZREM', order, entry.mark)
+  local function forget(entry, write)
+    write = write or call
+    write('HDEL', texts, entry.mark)
+    write('ZREM', order, entry.mark)
     if string.find(entry.mark, '\n', 1, true) then call('ZREM', namesakes, entry.mark) end
     state.bytes = state.bytes - #entry.text
   end
@@ -261,10 +276,10 @@ local function nextSeat()
 end
 local function noteStart(entry, worker, tag)
   local key = entry.key
-  call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
+  callLater('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
   call('HINCRBY', running, key, '1')
   local startUs = nextStartOf(key)
-  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag) end
+  if entry.attempt ~= '' then callLater('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag) end
   if startUs > 0 then call('ZADD', started, digits(startUs), key) end
   if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
   lines.notedWorker = worker
@@ -290,19 +305,21 @@ end
 local function checkPlaces(worker, left)
   local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
   local all, count = call('HGETALL', places), 0
+  local hasEarly = all[1] and call('EXISTS', prefix .. 'arp:early:' .. book) == 1
   for at = 1, #all, 2 do
     local tag = all[at]
-    if isHeld(book, tag) then
+    if hasEarly and isHeld(book, tag) or not hasEarly and call('HEXISTS', book, tag) == 1 then
       count = count + 1
     else
       local key, attempt, name = unpack(cjson.decode(all[at + 1]))
-      call('HDEL', places, tag)
-      call('HDEL', taken, attempt)
-      if call('HINCRBY', running, key, '-1') <= 0 then call('HDEL', running, key) end
+      callLater('HDEL', places, tag)
+      callLater('HDEL', taken, attempt)
+      if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
       if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
       if name then left(name, book, tag) end
     end
   end
+  sendWrites()
   if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
 end
 local function freePlaces(left)
@@ -761,7 +778,7 @@ local function takeTurn(book, tag, mayRun)
       if not isDue then state[roundEnd] = state.number end
       entry.score = tonumber(firstTwo[2])
       leaveLine(key, entry.mark)
-      forget(entry)
+      forget(entry, callLater)
       noteStart(entry, lines.worker, tag)
       if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
       local isSurvivor = entry.call and noteTaken(entry, book, tag)
@@ -786,6 +803,7 @@ function lines.take(book, tag, mayStart, mayRun)
   return takeTurn(book, tag, mayRun)
 end
 function lines.finish()
+  sendWrites()
   for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
   passed = {}
 end

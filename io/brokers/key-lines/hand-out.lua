@@ -40,7 +40,7 @@ local function takeTurn(book, tag, mayRun)
       if not isDue then state[roundEnd] = state.number end
       entry.score = tonumber(firstTwo[2])
       leaveLine(key, entry.mark)
-      forget(entry)
+      forget(entry, callLater)
       noteStart(entry, lines.worker, tag)
       if firstTwo[3] then seat(turns, key, tonumber(firstTwo[4])) end
       local isSurvivor = entry.call and noteTaken(entry, book, tag)
@@ -69,6 +69,7 @@ function lines.take(book, tag, mayStart, mayRun)
 end
 
 function lines.finish()
+  sendWrites()
   for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
   passed = {}
 end

@@ -59,6 +59,23 @@ local function openLines(prefix, queue, rule, time)
     return state.number
   end
 
+  -- A command for many arguments costs far less than one for each. This stands in for `call` where nobody needs the
+  -- effect before `sendWrites`. Lua can pass only some thousands of arguments at once.
+  local writes = {}
+  local function callLater(command, key, field, value)
+    local write = writes[key]
+    if not write or write[1] ~= command or #write > 1000 then
+      write = {command, key}
+      writes[key], writes[#writes + 1] = write, write
+    end
+    write[#write + 1] = field
+    write[#write + 1] = value
+  end
+  local function sendWrites()
+    for _, write in ipairs(writes) do call(unpack(write)) end
+    writes = {}
+  end
+
   -- Nil if there is no such message.
   local function entryOf(mark)
     local entry = call('HGET', texts, mark)
@@ -78,9 +95,10 @@ local function openLines(prefix, queue, rule, time)
     state.bytes = state.bytes + #entry.text
   end
 
-  local function forget(entry)
-    call('HDEL', texts, entry.mark)
-    call('ZREM', order, entry.mark)
+  local function forget(entry, write)
+    write = write or call
+    write('HDEL', texts, entry.mark)
+    write('ZREM', order, entry.mark)
     if string.find(entry.mark, '\n', 1, true) then call('ZREM', namesakes, entry.mark) end
     state.bytes = state.bytes - #entry.text
   end

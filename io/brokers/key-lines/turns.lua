@@ -101,10 +101,10 @@ end
 
 local function noteStart(entry, worker, tag)
   local key = entry.key
-  call('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
+  callLater('HSET', base .. 'places$' .. worker, tag, cjson.encode({key, entry.attempt, entry.call}))
   call('HINCRBY', running, key, '1')
   local startUs = nextStartOf(key)
-  if entry.attempt ~= '' then call('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag) end
+  if entry.attempt ~= '' then callLater('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag) end
   if startUs > 0 then call('ZADD', started, digits(startUs), key) end
   if lines.notedWorker ~= worker then call('ZADD', workers, digits(now), worker) end
   lines.notedWorker = worker
@@ -139,19 +139,21 @@ end
 local function checkPlaces(worker, left)
   local book, places = string.match(worker, '^[^\n]*'), base .. 'places$' .. worker
   local all, count = call('HGETALL', places), 0
+  local hasEarly = all[1] and call('EXISTS', prefix .. 'EARLY_TAGS_KEY' .. book) == 1
   for at = 1, #all, 2 do
     local tag = all[at]
-    if isHeld(book, tag) then
+    if hasEarly and isHeld(book, tag) or not hasEarly and call('HEXISTS', book, tag) == 1 then
       count = count + 1
     else
       local key, attempt, name = unpack(cjson.decode(all[at + 1]))
-      call('HDEL', places, tag)
-      call('HDEL', taken, attempt)
-      if call('HINCRBY', running, key, '-1') <= 0 then call('HDEL', running, key) end
+      callLater('HDEL', places, tag)
+      callLater('HDEL', taken, attempt)
+      if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
       if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
       if name then left(name, book, tag) end
     end
   end
+  sendWrites()
   if count > 0 then call('ZADD', workers, digits(now), worker) else call('ZREM', workers, worker) end
 end
 
