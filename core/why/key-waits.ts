@@ -8,8 +8,13 @@ import { counted, type Cause, type QueueSeen, type Why } from './why.ts';
  */
 export function keyHold(queue: QueueSeen, hasRoom: boolean): Cause | undefined {
   const { parked = 0, startable } = queue.status ?? {};
-  const isHeld = parked > 0 && (startable === 0 || (hasRoom && (startable ?? 0) < parked));
+  const isHeld = parked > 0 && (startable === 0 || (hasRoom && (startable ?? 0) < parked && fitsQueue(queue)));
   return isHeld ? rulesOf(queue) : undefined;
+}
+
+/** Whether the queue's own limit lets all tasks begin that their keys allow. Otherwise that one is the tighter. */
+function fitsQueue({ spec: { maxInFlight = Infinity }, status }: QueueSeen): boolean {
+  return (status?.inFlight ?? 0) + (status?.startable ?? 0) <= maxInFlight;
 }
 
 function rulesOf({ metadata, spec: { perKey, unique = [] } }: QueueSeen): Cause | undefined {

@@ -40,6 +40,7 @@ describe('the cause in a queue', () => {
     ['keys would let some begin', waits(20), full, 'PoolTooSmall'],
     ['keys would let some begin, and no pod is there', waits(20), asleep, 'PodsStarting'],
     ['keys hold none', waits(50), roomy, 'Backlog'],
+    ['the limit of the queue is the tighter', waits(4, { ...mutex, maxInFlight: 3 }), roomy, 'Backlog'],
     ['the queue is paused', waits(0, { ...mutex, paused: true }), roomy, 'QueuePaused'],
   ])('if %s', (_, seen, serving, cause) => {
     expect(whyQueue(seen, { queues: [seen], pools: [serving] }).cause).toBe(cause);
