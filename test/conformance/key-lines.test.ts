@@ -252,6 +252,18 @@ describe('unique', () => {
     expect(await client.keys('arp:line*')).toEqual([]);
   });
 
+  test('a task that sends itself again runs again afterwards', async () => {
+    const { send, worker, lines } = await lab({ unique: [{ task: 'work' }] });
+    const one = await worker();
+    await send([call('first')]);
+    const [first] = await one.claim(9);
+    await send([call('next', '[]', '{}', { parent_id: 'first' })]);
+    expect(idsOf(await one.claim(9))).toBe('');
+    await lines.endSurvivor({ header: headerOf(first, uniqueHeader), id: 'first', outcome: () => '{}' });
+    const [next] = await one.claim(9);
+    expect([messageId(next?.text ?? ''), headerOf(next, mergedHeader)]).toEqual(['next', '']);
+  });
+
   test('a call waits for quiet, but not beyond maxDelay, and a withdrawn survivor has an heir', async () => {
     const { send, tend, lines, setRules, worker } = await lab({ unique: [{ task: 'work', debounce: '1h' }] });
     await send([call('one'), call('two'), call('three')]);

@@ -95,7 +95,9 @@ local function admitCall(group, entry, unique, message)
   group = group or {key = entry.key}
   group.keepsLast = unique.keepsLast
   local waiting = group.waiting
-  if not waiting and group.running and not group.keepsLast then return merge(group.running, entry.mark) end
+  -- A task that sends itself again means another run, or its loop would end after one round.
+  local joinsRunning = not waiting and group.running and not group.keepsLast and message.headers.parent_id ~= group.running.id
+  if joinsRunning then return merge(group.running, entry.mark) end
   if not waiting then
     waiting = {mark = entry.mark, score = digits(entry.score), since = now, merged = digits(nextNumber())}
     group.waiting = waiting

@@ -66,7 +66,7 @@ export class MemoryCalls {
     const group = this.#groups.get(name) ?? { name, keepsLast: false };
     const { waiting, running } = group;
     const survivor = waiting ?? running;
-    const joins = entry.isOld || (waiting === undefined && rule.keepsLast !== true);
+    const joins = entry.isOld || joinsRunning(group, entry, rule);
     if (running !== undefined && running.id === entry.behind) this.#merge(running, entry);
     else if (survivor !== undefined && joins) this.#merge(survivor, entry);
     else this.#wait(group, entry, rule);
@@ -193,4 +193,8 @@ function byArrival(entries: ReadonlySet<Entry>): readonly Entry[] {
   return [...entries].sort(
     (one, other) => (one.score % RANK) - (other.score % RANK) || (one.mark < other.mark ? -1 : 1),
   );
+}
+
+function joinsRunning({ waiting, running }: Group, { parent }: Entry, { keepsLast }: UniqueRule): boolean {
+  return waiting === undefined && keepsLast !== true && parent !== running?.id;
 }

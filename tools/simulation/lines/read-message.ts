@@ -20,6 +20,7 @@ export interface ReadMessage {
   readonly isOld: boolean;
   readonly hasOutcome: boolean;
   readonly behind: string | undefined;
+  readonly parent: string | null | undefined;
 }
 
 interface Envelope {
@@ -28,6 +29,7 @@ interface Envelope {
     readonly id: string;
     readonly task: string;
     readonly retries: number;
+    readonly parent_id?: string | null;
     readonly [behindHeader]?: string;
   };
 }
@@ -41,7 +43,8 @@ export function readMessage(text: string, rules: KeyRules): ReadMessage {
   const rule = rules.unique[task];
   const equal = rule?.key === undefined ? { args, kwargs } : at(rule.key);
   const isOld = retries > 0 || uniqueHeader in headers || (decodeTaskId(id)?.attempt ?? 0) > 0;
-  const read = { id, retries, key, isOld, hasOutcome: mergedHeader in headers, behind: headers[behindHeader] };
+  const others = { behind: headers[behindHeader], parent: headers.parent_id };
+  const read = { id, retries, key, isOld, hasOutcome: mergedHeader in headers, ...others };
   if (rule === undefined || equal === undefined) return read;
   const name = createHash('sha1').update(JSON.stringify([task, key]) + canonical(equal));
   return { ...read, call: { name: name.digest('hex'), rule } };
