@@ -5,6 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { errorText } from '#core/base/error-text.ts';
 
 const CALL_WITHIN_MS = 60_000;
+/** The API server closes a connection after 90 s without a call. One that is used just then gets no answer. */
+const IDLE_MS = 30_000;
 
 export type ApiAnswer = { readonly status: number; readonly body: unknown };
 
@@ -32,6 +34,7 @@ export function openKubeApi(kubeconfigPath: string): KubeApi {
     text === undefined ? undefined : Buffer.from(text, 'base64');
   const agent = new Agent({
     keepAlive: true,
+    timeout: IDLE_MS,
     ca: bytes(cluster['certificate-authority-data']),
     cert: bytes(user['client-certificate-data']),
     key: bytes(user['client-key-data']),
