@@ -5,6 +5,12 @@ export type KeyPath = readonly (string | number)[];
 export interface UniqueRule {
   /** Default: all arguments. */
   readonly key?: KeyPath;
+  /** Tried in order when a message has no value at `key`. */
+  readonly fallbackKeys?: readonly KeyPath[];
+  /** Headers that may differ between merged calls, besides `ignoredHeaders`. A final `*` matches any ending. */
+  readonly ignoreHeaders?: readonly string[];
+  /** A call with a future eta counts as waiting from the moment it is sent. */
+  readonly includeScheduled?: true;
   readonly keepsLast?: true;
   /** A call waits until no equal one has come for so long, but for `maxDelayMs` at most. */
   readonly debounceMs?: number;
@@ -15,6 +21,12 @@ export interface UniqueRule {
 export interface KeyRules {
   /** Without it, no message has a key. */
   readonly key?: KeyPath;
+  /** Tried in order when a message has no value at `key`. */
+  readonly fallbackKeys?: readonly KeyPath[];
+  /** Tried after `fallbackKeys`, for the messages of one task. */
+  readonly fallbackKeysByTask?: Readonly<Record<string, readonly KeyPath[]>>;
+  /** The next task of a key starts only after the last retry of the one before it. Needs `maxInFlight: 1`. */
+  readonly strictOrder?: true;
   /** For each key. */
   readonly maxInFlight?: number;
   readonly everyMs?: number;
@@ -22,6 +34,13 @@ export interface KeyRules {
   readonly unique: Readonly<Record<string, UniqueRule>>;
   /** No more messages leave RabbitMQ, and Workflows send few, while the parked ones have so many bytes. */
   readonly parkedBytes: number;
+}
+
+/** Whether workers of 0.4.0 would break these rules. To them such a queue looks paused. */
+export function needsCurrentWorkers(rules: KeyRules): boolean {
+  const fields = [rules.fallbackKeys, rules.fallbackKeysByTask, rules.strictOrder];
+  const uniqueFields = Object.values(rules.unique).flatMap((rule) => [rule.fallbackKeys, rule.includeScheduled]);
+  return [...fields, ...uniqueFields].some((field) => field !== undefined);
 }
 
 const step = String.raw`\.[^.\[\]\s]+|\[-?[0-9]{1,4}\]`;

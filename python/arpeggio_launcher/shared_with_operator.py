@@ -529,6 +529,7 @@ function lines.endSurvivor(name, id, outcome, isUnshared)
   settleGroup(name, group)
   return false
 end
+
 local aside = base .. 'aside'
 local function placeOf(entry)
   if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end

@@ -8,6 +8,12 @@ export interface LinesReading {
   readonly startable: number;
   /** How many messages were merged since the queue got its rules. */
   readonly merged: number;
+  /** How many messages a rule with a `key` has read since the rules last changed. Absent if none. */
+  readonly keyed?: number;
+  /** How many of those lacked that key. Absent if none. */
+  readonly missingKey?: number;
+  /** By task: how many equal calls have stayed separate since its last merge, because this header differed. */
+  readonly separatedByHeader?: Readonly<Record<string, { readonly header: string; readonly calls: number }>>;
   /** Whether more messages can be sorted or returned at once. */
   readonly hasWorkLeft: boolean;
   /** Whether more messages may come from RabbitMQ. */

@@ -113,6 +113,7 @@ local function openLines(prefix, queue, rule, time)
 --include read-message.lua
 --include turns.lua
 --include unique.lua
+--include running-survivor.lua
 --include aside.lua
 --include sort.lua
 --include hand-out.lua

@@ -1,0 +1,1 @@
+-- The part of `open-lines.lua` that serves the worker of a running survivor.
