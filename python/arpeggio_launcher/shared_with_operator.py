@@ -2294,8 +2294,9 @@ local name, queue = string.match(header, '^(%x+) (.+)')
 if not name then return 'Done' end
 local base = prefix .. 'arp:lines:' .. queue .. '$'
 local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
-local alone = not group.waiting and group.running
-if alone and alone.id == id and not alone.mark and redis.call('EXISTS', base .. 'merged$' .. alone.merged) == 0 then
+local alone = not group.waiting and not group.family and group.running
+local isAlone = alone and alone.id == id and not alone.mark
+if isAlone and redis.call('EXISTS', base .. 'merged$' .. alone.merged, base .. 'family$' .. name) == 0 then
   redis.call('HDEL', base .. 'calls', name)
   if alone.awayUntil then redis.call('ZREM', base .. 'timers', name) end
   return 'Done'

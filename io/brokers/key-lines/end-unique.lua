@@ -18,8 +18,9 @@ if not name then return 'Done' end
 -- Most survivors have no equal call. To open the lines would cost several times as much as to forget such a one.
 local base = prefix .. 'LINES_KEY' .. queue .. '$'
 local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
-local alone = not group.waiting and group.running
-if alone and alone.id == id and not alone.mark and redis.call('EXISTS', base .. 'merged$' .. alone.merged) == 0 then
+local alone = not group.waiting and not group.family and group.running
+local isAlone = alone and alone.id == id and not alone.mark
+if isAlone and redis.call('EXISTS', base .. 'merged$' .. alone.merged, base .. 'family$' .. name) == 0 then
   redis.call('HDEL', base .. 'calls', name)
   if alone.awayUntil then redis.call('ZREM', base .. 'timers', name) end
   return 'Done'
