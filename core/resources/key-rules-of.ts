@@ -1,19 +1,33 @@
+// The fields `perKey`, `unique` and `maxParked` of a TaskQueue, and their translation into the rules that Redis stores.
 import { z } from 'zod';
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { parseRateLimitMs } from '../celery/rate-limit.ts';
-import { keyPathShape, parseKeyPath, type KeyRules, type UniqueRule } from '../traffic/key-rules.ts';
+import { keyPathShape, parseKeyPath, type KeyPath, type KeyRules, type UniqueRule } from '../traffic/key-rules.ts';
 import { positiveSpan, taskName } from './leaf.ts';
 
 const DEFAULT_PARKED = '192Mi';
 /** Without `maxDelay`, a call waits for so many times its `debounce` at most. */
 const DEBOUNCES = 10;
 
+const onePath = keyPathShape.source.slice(1, -1);
+/** A name may contain `|`, so a `|` separates alternatives only where another path follows it. */
+const pathSeparator = /(?<!\.) *\| *(?=task(?:$|[ |])|args\[|kwargs\.|headers\.)/;
+
 const keyPath = () =>
   z
     .string()
     .max(255)
-    .regex(keyPathShape, 'is no path; write kwargs.tenant, args[0], args[0].user.id, headers.tenant or task');
+    .regex(
+      new RegExp(String.raw`^${onePath}( +\| +${onePath})*$`),
+      'is no path; write kwargs.tenant, args[0], args[0].user.id, headers.tenant or task, or alternatives such as kwargs.tenant | args[0]',
+    );
+
+const headerPattern = () =>
+  z
+    .string()
+    .max(255)
+    .regex(/^([^*]+\*?|\*)$/, 'is no header name; write x-request-id, or x-trace-* with one * at the end');
 
 export const rateLimit = () =>
   z
@@ -27,7 +41,7 @@ export const rateLimit = () =>
 export const perKeySchema = z
   .strictObject({
     key: keyPath().describe(
-      'Where a message has its key: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. Messages without one take turns as one key, without limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.',
+      'Where a message has its key: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. Of alternatives such as kwargs.tenant | args[0], the first that has a value counts. Messages without the key share one key that has no limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.',
     ),
     maxInFlight: z
       .int()
@@ -38,6 +52,20 @@ export const perKeySchema = z
     rateLimit: rateLimit()
       .exactOptional()
       .describe('How many tasks of one key may start in a second, minute or hour: 10/s, 5/m or 100/h.'),
+    strictOrder: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'The next task of a key waits until the previous one has ended for good, including its retries and their countdowns. Needs maxInFlight: 1.',
+      ),
+  })
+  .meta({
+    'x-kubernetes-validations': [
+      {
+        rule: '!has(self.strictOrder) || !self.strictOrder || (has(self.maxInFlight) && self.maxInFlight == 1)',
+        message: 'strictOrder runs the tasks of a key one at a time; set maxInFlight: 1 in perKey too',
+      },
+    ],
   })
   .describe(
     "Lets the keys of this queue, such as tenants, take turns, and limits each. Within a key the order stays. The queue's own limits hold as well.",
@@ -52,6 +80,19 @@ export const uniqueSchema = z
           .exactOptional()
           .describe(
             'What makes two calls equal, as a path like that of perKey. The default is all arguments. A call without this key is merged with no other, and neither are calls with different keys of perKey.',
+          ),
+        ignoreHeaders: z
+          .array(headerPattern())
+          .max(50)
+          .exactOptional()
+          .describe(
+            "Headers that may differ between merged calls, in any letter case. A final * matches any ending, so ['*'] ignores all. Calls that differ in another header run one after the other and never share an outcome. Celery's own headers and well-known tracing headers are always ignored.",
+          ),
+        includeScheduled: z
+          .boolean()
+          .exactOptional()
+          .describe(
+            'A call with a countdown or eta counts as waiting from the moment it is sent. By default it counts once it is due.',
           ),
         keep: z
           .enum(['First', 'Last'])
@@ -101,18 +142,39 @@ export function keyRulesOf({ perKey, unique = [], maxParked = DEFAULT_PARKED }: 
   };
 }
 
-function limitsOf(perKey: KeyedSpec['perKey']): Pick<KeyRules, 'key' | 'maxInFlight' | 'everyMs'> {
-  if (perKey === undefined) return {};
-  const everyMs = perKey.rateLimit === undefined ? undefined : parseRateLimitMs(perKey.rateLimit);
-  return defined({ key: parseKeyPath(perKey.key), maxInFlight: perKey.maxInFlight, everyMs });
+/** The alternative paths in the text of a `key`, in order. */
+export function keyPathsOf(text: string): readonly KeyPath[] {
+  return text.split(pathSeparator).map(parseKeyPath);
 }
 
-function uniqueRuleOf({ key, keep, debounce = '', maxDelay = '' }: z.output<typeof uniqueSchema>[number]): UniqueRule {
+function keyFieldsOf(text: string | undefined): Pick<KeyRules, 'key' | 'fallbackKeys'> {
+  const [key, ...fallbackKeys] = text === undefined ? [] : keyPathsOf(text);
+  return defined({ key, fallbackKeys: fallbackKeys.length > 0 ? fallbackKeys : undefined });
+}
+
+/** Options that are off are left out, because any change of the stored text sorts all waiting messages anew. */
+const flag = (isOn: boolean | undefined): true | undefined => (isOn === true ? true : undefined);
+
+function limitsOf(perKey: KeyedSpec['perKey']): Omit<KeyRules, 'unique' | 'parkedBytes'> {
+  if (perKey === undefined) return {};
+  const { key, maxInFlight, rateLimit: rate, strictOrder } = perKey;
+  const everyMs = rate === undefined ? undefined : parseRateLimitMs(rate);
+  return defined({ ...keyFieldsOf(key), maxInFlight, everyMs, strictOrder: flag(strictOrder) });
+}
+
+function uniqueRuleOf(entry: z.output<typeof uniqueSchema>[number]): UniqueRule {
+  const { key, keep, debounce = '', maxDelay = '', ignoreHeaders = [], includeScheduled } = entry;
   const debounceMs = parseDurationMs(debounce);
+  // Only ASCII letters are lowered, as Lua does with the names of a message's headers.
+  const ignored = [
+    ...new Set(ignoreHeaders.map((name) => name.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()))),
+  ].toSorted();
   return defined({
-    key: key === undefined ? undefined : parseKeyPath(key),
-    keepsLast: keep === 'Last' ? (true as const) : undefined,
+    ...keyFieldsOf(key),
+    keepsLast: flag(keep === 'Last'),
     debounceMs,
     maxDelayMs: debounceMs === undefined ? undefined : (parseDurationMs(maxDelay) ?? DEBOUNCES * debounceMs),
+    ignoreHeaders: ignored.length > 0 ? ignored : undefined,
+    includeScheduled: flag(includeScheduled),
   });
 }

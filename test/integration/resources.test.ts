@@ -219,6 +219,7 @@ describe('a TaskQueue and a WorkerPool', () => {
       { why: 'a key that is no path', spec: { perKey: { key: 'tenant' } }, says: 'spec.perKey.key' },
       { why: 'no place for a key', spec: { perKey: { key: 'task', maxInFlight: 0 } }, says: 'perKey.maxInFlight' },
       { why: 'a rate of 0 for a key', spec: { perKey: { key: 'task', rateLimit: '0/s' } }, says: 'perKey.rateLimit' },
+      { why: 'strictOrder alone', spec: { perKey: { key: 'task', strictOrder: true } }, says: 'set maxInFlight: 1' },
       { why: 'a unique task twice', spec: { unique: [{ task: 'a' }, { task: 'a' }] }, says: 'Duplicate value' },
       { why: 'an unknown keep', spec: { unique: [{ task: 'a', keep: 'last' }] }, says: '"First", "Last"' },
       { why: 'maxDelay alone', spec: { unique: [{ task: 'a', maxDelay: '1m' }] }, says: 'limits debounce' },

@@ -196,6 +196,10 @@ test.each([
   ['{ unique: [{ task: a }, { task: a, keep: Last }] }', /spec\.unique\[1\]: stands here a second time/],
   ['{ unique: [{ task: a, maxDelay: 5s }] }', /spec\.unique\[0\]: maxDelay limits debounce; set that too/],
   ['{ unique: [{ task: a, debounce: 5 }] }', /spec\.unique\[0\]\.debounce: is no duration; write 90s.*it is 5/],
+  ['{ perKey: { key: "kwargs.a | b" } }', /spec\.perKey\.key: is no path; .*such as kwargs\.tenant \| args\[0\]/],
+  ['{ perKey: { key: task, strictOrder: true } }', /spec\.perKey: strictOrder .* set maxInFlight: 1/],
+  ['{ perKey: { key: task, strictOrder: true, maxInFlight: 2 } }', /spec\.perKey: strictOrder .* set maxInFlight: 1/],
+  ['{ unique: [{ task: a, ignoreHeaders: ["*-id"] }] }', /spec\.unique\[0\]\.ignoreHeaders\[0\]: is no header name/],
   ['{ canvases: {}, perKey: { key: task } }', /spec: perKey and unique are for tasks; set them on the queues/],
 ])('a TaskQueue with %s is refused', (spec, said) => {
   const { manifests } = parseManifests({ name: 'f', text: object('TaskQueue', 'q', spec) });

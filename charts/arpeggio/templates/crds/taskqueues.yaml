@@ -300,8 +300,8 @@ spec:
                     key:
                       type: string
                       maxLength: 255
-                      pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)$
-                      description: 'Where a message has its key: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. Messages without one take turns as one key, without limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.'
+                      pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)( +\| +(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*))*$
+                      description: 'Where a message has its key: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. Of alternatives such as kwargs.tenant | args[0], the first that has a value counts. Messages without the key share one key that has no limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.'
                     maxInFlight:
                       description: How many tasks of one key workers may have at the same time. 1 makes it a mutex.
                       type: integer
@@ -315,8 +315,15 @@ spec:
                       maxLength: 20
                       pattern: ^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$
                       nullable: true
+                    strictOrder:
+                      description: 'The next task of a key waits until the previous one has ended for good, including its retries and their countdowns. Needs maxInFlight: 1.'
+                      type: boolean
+                      nullable: true
                   required:
                     - key
+                  x-kubernetes-validations:
+                    - rule: '!has(self.strictOrder) || !self.strictOrder || (has(self.maxInFlight) && self.maxInFlight == 1)'
+                      message: 'strictOrder runs the tasks of a key one at a time; set maxInFlight: 1 in perKey too'
                   description: Lets the keys of this queue, such as tenants, take turns, and limits each. Within a key the order stays. The queue's own limits hold as well.
                   nullable: true
                 unique:
@@ -337,7 +344,20 @@ spec:
                         description: What makes two calls equal, as a path like that of perKey. The default is all arguments. A call without this key is merged with no other, and neither are calls with different keys of perKey.
                         type: string
                         maxLength: 255
-                        pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)$
+                        pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)( +\| +(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*))*$
+                        nullable: true
+                      ignoreHeaders:
+                        description: Headers that may differ between merged calls, in any letter case. A final * matches any ending, so ['*'] ignores all. Calls that differ in another header run one after the other and never share an outcome. Celery's own headers and well-known tracing headers are always ignored.
+                        maxItems: 50
+                        type: array
+                        items:
+                          type: string
+                          maxLength: 255
+                          pattern: ^([^*]+\*?|\*)$
+                        nullable: true
+                      includeScheduled:
+                        description: A call with a countdown or eta counts as waiting from the moment it is sent. By default it counts once it is due.
+                        type: boolean
                         nullable: true
                       keep:
                         description: 'First, the default: a new call is merged into an equal one that waits or runs. Last: it replaces one that waits, and runs after one that runs.'

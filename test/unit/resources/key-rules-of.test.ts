@@ -1,0 +1,39 @@
+import { expect, test } from 'vitest';
+import { keyRulesOf, perKeySchema, type KeyedSpec } from '#core/resources/key-rules-of.ts';
+import { keyRulesText } from '#core/traffic/key-rules.ts';
+
+const storedText = (spec: KeyedSpec) => {
+  const rules = keyRulesOf(spec);
+  return rules && keyRulesText(rules);
+};
+
+test('rules of 0.4.0 keep their stored text, also with the newer options turned off', () => {
+  const perKey = { key: 'kwargs.tenant', maxInFlight: 1 };
+  const entry = { task: 'a', key: 'args[0]', keep: 'Last', debounce: '1s' } as const;
+  const released =
+    '1 0 201326592 {"key":["kwargs","tenant"],"unique":{"a":{"key":["args",0],"keepsLast":true,"debounceMs":1000,"maxDelayMs":10000}}}';
+  expect(storedText({ perKey, unique: [entry] })).toBe(released);
+  const turnedOff = { ...entry, ignoreHeaders: [], includeScheduled: false };
+  expect(storedText({ perKey: { ...perKey, strictOrder: false }, unique: [turnedOff] })).toBe(released);
+});
+
+test.each([
+  { text: 'kwargs.tenant | args[0]', key: ['kwargs', 'tenant'], fallbackKeys: [['args', 0]] },
+  { text: 'kwargs.tenant|args[0]', key: ['kwargs', 'tenant'], fallbackKeys: [['args', 0]] },
+  { text: 'args[-1].id  |  headers.id | task', key: ['args', -1, 'id'], fallbackKeys: [['headers', 'id'], ['task']] },
+  { text: 'kwargs.a|b', key: ['kwargs', 'a|b'], fallbackKeys: undefined },
+  { text: 'kwargs.a|tasks', key: ['kwargs', 'a|tasks'], fallbackKeys: undefined },
+])('the key $text has the same paths in perKey and unique', ({ text, key, fallbackKeys }) => {
+  const rules = keyRulesOf({ perKey: perKeySchema.parse({ key: text }), unique: [{ task: 'a', key: text }] });
+  expect([rules?.key, rules?.fallbackKeys]).toEqual([key, fallbackKeys]);
+  expect(rules?.unique['a']).toEqual({ key, fallbackKeys });
+});
+
+test('the options reach the rules, and the order and case of ignoreHeaders do not matter', () => {
+  const perKey = { key: 'task', maxInFlight: 1, strictOrder: true };
+  const unique = [{ task: 'a', includeScheduled: true, ignoreHeaders: ['X-Sent-*', 'locale', 'Locale'] }];
+  expect(keyRulesOf({ perKey, unique })).toMatchObject({
+    strictOrder: true,
+    unique: { a: { includeScheduled: true, ignoreHeaders: ['locale', 'x-sent-*'] } },
+  });
+});
