@@ -57,15 +57,26 @@ export function parseKeyPath(text: string): KeyPath {
  * The end of `rulesText`: the limits of a key, and then the JSON by which messages are sorted. When that JSON changes,
  * all waiting messages are sorted anew.
  */
-export function keyRulesText({ key, maxInFlight = 0, everyMs = 0, unique, parkedBytes }: KeyRules): string {
-  return [maxInFlight, Math.round(everyMs * 1_000), parkedBytes, JSON.stringify({ key, unique })].join(' ');
+export function keyRulesText(rules: KeyRules): string {
+  const {
+    maxInFlight = 0,
+    everyMs = 0,
+    parkedBytes,
+    key,
+    unique,
+    fallbackKeys,
+    fallbackKeysByTask,
+    strictOrder,
+  } = rules;
+  const sorting = JSON.stringify({ key, unique, fallbackKeys, fallbackKeysByTask, strictOrder });
+  return [maxInFlight, Math.round(everyMs * 1_000), parkedBytes, sorting].join(' ');
 }
 
 /** Reads what `keyRulesText` has written. */
 export function parseKeyRules(text: string): KeyRules {
   const [maxInFlight = 0, everyUs = 0, parkedBytes = 0] = text.split(' ', 3).map(Number);
   return {
-    ...(JSON.parse(text.slice(text.indexOf('{'))) as Pick<KeyRules, 'key' | 'unique'>),
+    ...(JSON.parse(text.slice(text.indexOf('{'))) as Omit<KeyRules, 'parkedBytes'>),
     ...(maxInFlight > 0 ? { maxInFlight } : {}),
     ...(everyUs > 0 ? { everyMs: everyUs / 1_000 } : {}),
     parkedBytes,

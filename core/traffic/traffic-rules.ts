@@ -1,4 +1,4 @@
-import { keyRulesText, parseKeyRules, type KeyRules } from './key-rules.ts';
+import { keyRulesText, needsCurrentWorkers, parseKeyRules, type KeyRules } from './key-rules.ts';
 
 /** What workers may take from a queue, all workers of the cluster together. */
 export interface TrafficRules {
@@ -64,7 +64,8 @@ export function nextAfter(
 
 /** Reads what `rulesText` has written. */
 export function parseRules(text: string): TrafficRules {
-  const [, own = text, reallyPaused, byKey] = /^((?:\d+ ){4}\d+) (\d) (.*)$/s.exec(text) ?? [];
+  const [, own = text, sixth, byKey, reallyPaused = sixth] =
+    /^((?:\d+ ){4}\d+) (\d) (.*\})(?: (\d))?$/s.exec(text) ?? [];
   const rules = parseOwnRules(own);
   return byKey === undefined ? rules : { ...rules, isPaused: reallyPaused === '1', byKey: parseKeyRules(byKey) };
 }
@@ -92,12 +93,15 @@ export function storedText(rules: TrafficRules | undefined): string | undefined 
  * weight if it is not 1. A queue for canvases always has its weight, and then a 1.
  *
  * To workers that know no rules by key, a queue with such rules looks paused: they would break its mutex. Whether it
- * really is follows as the sixth number, and then `keyRulesText`.
+ * really is follows as the sixth number, and then `keyRulesText`. If workers of 0.4.0 would break the rules too, the sixth
+ * number is 1, and the real value comes last. Since that text does not end with `}`, those workers also sort nothing.
  */
 export function rulesText({ byKey, ...rules }: TrafficRules): string {
   if (byKey === undefined) return ownRulesText(rules);
   const own = ownRulesText({ ...rules, isPaused: true, weight: 1, takesCanvases: false });
-  return [own, rules.weight ?? 1, 0, rules.isPaused === true ? 1 : 0, keyRulesText(byKey)].join(' ');
+  const paused = rules.isPaused === true ? 1 : 0;
+  const keyed = needsCurrentWorkers(byKey) ? [1, keyRulesText(byKey), paused] : [paused, keyRulesText(byKey)];
+  return [own, rules.weight ?? 1, 0, ...keyed].join(' ');
 }
 
 function ownRulesText(rules: TrafficRules): string {

@@ -42,7 +42,7 @@ local function startsOf(key, queue, time)
   local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
   most, every = tonumber(most or 0), tonumber(every or 0)
   -- With rules by key, the first number only shuts out older workers.
-  if (string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
+  if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
     starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))

@@ -26,8 +26,8 @@ class Orders:
         return time.monotonic() < self._rests_until
 
     def has_key_rules(self, queue: str) -> bool:
-        """Whether the queue has `perKey` or `unique`. Only those rules end with a JSON object."""
-        return self.queue_rules.get(queue, b'').endswith(b'}')
+        """Whether the queue has `perKey` or `unique`. Only those rules contain a JSON object."""
+        return b'{' in self.queue_rules.get(queue, b'')
 
     def weight_of(self, queue: str) -> int:
         fields = self.queue_rules.get(queue, b'').split()

@@ -5,7 +5,7 @@ local function ring(bell)
   redis.call('LPUSH', bell, '1')
   redis.call('LTRIM', bell, 0, 64 - 1)
 end
-local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 end
+local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
 local function openLines(prefix, queue, rule, time)
   local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
   local texts, order, namesakes = base .. 'texts', base .. 'order', base .. 'namesakes'
@@ -13,10 +13,13 @@ local function openLines(prefix, queue, rule, time)
   local now = math.floor(nowUs / 1000)
   local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
   local function digits(number) return format('%d', number) end
-  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*)')
+  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
   most, every = tonumber(most or 0), tonumber(every or 0)
-  local lines = {base = base, isPaused = paused == '1'}
-  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
+  local lines = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
+  local fields = {
+    'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
+    'checkedAt',
+  }
   local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
   for at, name in ipairs(fields) do
     stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
@@ -147,19 +150,28 @@ local function valueAt(message, path, isExact)
   if not isExact and isDoubtful(value) then return valueAt(message, path, true) end
   if value ~= cjson.null then return value end
 end
-local function keyOf(message, path)
-  if not path then return NO_KEY end
-  local isRead, value = pcall(valueAt, message, path)
+local function firstValueOf(message, rule)
+  local ofTask = rule.fallbackKeysByTask and rule.fallbackKeysByTask[message.task or false]
+  if not (rule.fallbackKeys or ofTask) then return valueAt(message, rule.key) end
+  local isReadable = true
+  for _, paths in ipairs({{rule.key}, rule.fallbackKeys or {}, ofTask or {}}) do
+    for _, path in ipairs(paths) do
+      local isRead, value = pcall(valueAt, message, path)
+      if isRead and value ~= nil then return value end
+      isReadable = isReadable and isRead
+    end
+  end
+  assert(isReadable)
+end
+local function textOf(value) return type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value) end
+local function keyOf(message, rule)
+  if not rule.key then return NO_KEY end
+  local isRead, value = pcall(firstValueOf, message, rule)
   if not isRead or not message.envelope.body then return UNREADABLE end
   if value == nil then return NO_KEY end
-  local text = type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value)
+  local text = textOf(value)
   if #text <= MOST_KEY_BYTES then return '=' .. text end
   return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
-end
-local function callOf(message, key, path)
-  if key == UNREADABLE then return end
-  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
-  if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
 end
 local function etaOf(headers)
   if type(headers.eta) ~= 'string' then return end
@@ -213,6 +225,99 @@ local function withHeader(text, name, value)
   local at = not replaced and findField(text, 'headers', '{')
   return at and string.sub(text, 1, at) .. '"' .. name .. '":' .. json .. ',' .. string.sub(text, at + 1) or replaced or text
 end
+local UUID = '^' .. string.rep('%x', 8) .. string.rep('%-%x%x%x%x', 4) .. string.rep('%x', 8) .. '$'
+local function untagged(text)
+  if string.byte(text) ~= 123 then return end
+  local hex = string.match(text, '^{"__type__":"uuid","__value__":{"hex":"(%x+)"}}$')
+  if hex then return (string.gsub(hex, '^(........)(....)(....)(....)', '%1-%2-%3-%4-')) end
+  local kind, value = string.match(text, '^{"__type__":"(%a+)","__value__":"([%w.:+-]+)"}$')
+  if kind == 'decimal' or kind == 'date' or kind == 'datetime' or kind == 'time' then return value end
+end
+local function tagged(text)
+  if not string.find(text, '^[%x-][%x.:+T-]*$') then return end
+  if #text == 36 and string.find(text, UUID) then
+    return '{"__type__":"uuid","__value__":{"hex":"' .. string.gsub(text, '%-', '') .. '"}}'
+  end
+  local kind = tonumber(text) and 'decimal'
+    or string.find(text, '^%d%d%d%d%-%d%d%-%d%d$') and 'date'
+    or string.find(text, '^%d%d%d%d%-%d%d%-%d%dT') and 'datetime'
+    or string.find(text, '^%d%d:%d%d:%d%d') and 'time'
+  return kind and '{"__type__":"' .. kind .. '","__value__":"' .. text .. '"}'
+end
+local otherSpellings = {}
+local function otherSpellingOf(key)
+  if otherSpellings[key] == nil then
+    local text = string.sub(key, 2)
+    local other = untagged(text) or tagged(text)
+    otherSpellings[key] = other and '=' .. other or false
+  end
+  return otherSpellings[key] or nil
+end
+local function plainKeyOf(key) return string.byte(key, 2) == 123 and otherSpellingOf(key) or key end
+local function spellingsOf(value)
+  local own, text = canonical(value), textOf(value)
+  text = untagged(text) or text
+  local spellings = {own}
+  local asJson = (text == 'true' or text == 'false' or string.find(text, '^[%[{]') or tonumber(text)) and text
+  for _, spelling in ipairs({cjson.encode(text), asJson or false, tagged(text) or false}) do
+    if spelling and spelling ~= own then spellings[#spellings + 1] = spelling end
+  end
+  return spellings
+end
+local function callNamesOf(message, key, rule)
+  if key == UNREADABLE then return end
+  local isRead, value = pcall(rule.key and firstValueOf or allArgumentsOf, message, rule)
+  if not isRead or value == nil then return nil, isRead end
+  local names, spellings = {}, rule.key and spellingsOf(value) or {canonical(value)}
+  for _, spelledKey in ipairs({key, otherSpellingOf(key)}) do
+    local head = cjson.encode({message.task, spelledKey})
+    for _, spelling in ipairs(spellings) do names[#names + 1] = redis.sha1hex(head .. spelling) end
+  end
+  return names
+end
+lines.otherSpellingOf, lines.plainKeyOf = otherSpellingOf, plainKeyOf
+local function isIgnoredHeader(name, rule)
+  if string.find(' lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit arpeggio_* x_arpeggio_* x_death x_first_death_* x_last_death_* x_delivery_count x_acquired_count x_delay traceparent tracestate baggage b3 x_b3_* sentry_* x_datadog_* uber_trace_id ot_tracer_* x_amzn_trace_id x_cloud_trace_context newrelic x_newrelic_* elasticapm elastic_apm_traceparent x_instana_* x_dynatrace sw8* request_id x_request_id correlation_id x_correlation_id celery_parent_id __django_structlog__ ', ' ' .. name .. ' ', 1, true) and not string.find(name, ' ', 1, true) then return true end
+  local function folded(text) return (string.gsub(string.lower(text), '%-', '_')) end
+  name = folded(name)
+  for pattern in string.gmatch('lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit arpeggio_* x_arpeggio_* x_death x_first_death_* x_last_death_* x_delivery_count x_acquired_count x_delay traceparent tracestate baggage b3 x_b3_* sentry_* x_datadog_* uber_trace_id ot_tracer_* x_amzn_trace_id x_cloud_trace_context newrelic x_newrelic_* elasticapm elastic_apm_traceparent x_instana_* x_dynatrace sw8* request_id x_request_id correlation_id x_correlation_id celery_parent_id __django_structlog__ ' .. folded(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
+    local isPrefix = string.byte(pattern, -1) == 42
+    if pattern == (isPrefix and string.sub(name, 1, #pattern - 1) .. '*' or name) then return true end
+  end
+  return false
+end
+local function collectHeaders(headers, rule, found)
+  for name, value in pairs(headers) do
+    if rule.isIgnored[name] == nil then rule.isIgnored[name] = isIgnoredHeader(tostring(name), rule) end
+    if (name == 'stamps' or name == 'headers') and type(value) == 'table' then
+      if not rule.isIgnored[name] then collectHeaders(value, rule, found) end
+    elseif value ~= cjson.null and not rule.isIgnored[name] then
+      found.isDoubtful = found.isDoubtful or isDoubtful(value)
+      found[#found + 1] = redis.sha1hex(canonical(value)) .. cjson.encode(tostring(name))
+    end
+  end
+  return found
+end
+local function applicationHeadersOf(message, rule)
+  rule.isIgnored = rule.isIgnored or {}
+  local found = collectHeaders(message.headers, rule, {})
+  if found.isDoubtful then
+    local isRead, envelope = pcall(decodeExactly, message.text)
+    if isRead then found = collectHeaders(envelope.headers, rule, {}) end
+  end
+  table.sort(found)
+  return found[1] and table.concat(found, '\n')
+end
+local function differingHeader(one, other)
+  local first
+  for _, pair in ipairs({{one or '', other or ''}, {other or '', one or ''}}) do
+    for line in string.gmatch(pair[1], '[^\n]+') do
+      local name = not string.find(pair[2], line, 1, true) and cjson.decode(string.sub(line, 41))
+      if name and (not first or name < first) then first = name end
+    end
+  end
+  return first
+end
 local CHECK_MS, CHECKED_WORKERS = 200, 20
 local FORGOTTEN_STARTS = 5000
 local newcomers, turns, full, later = base .. 'newcomers', base .. 'turns', base .. 'full', base .. 'later'
@@ -223,14 +328,27 @@ local function firstIn(set)
   local first = call('ZRANGE', set, '0', '0', 'WITHSCORES')
   return first[1], tonumber(first[2])
 end
+local function runningOf(key)
+  local counts = call('HMGET', running, key, otherSpellingOf(key) or key)
+  return (counts[1] or 0) + (otherSpellingOf(key) and counts[2] or 0)
+end
+local function lastStartOf(key)
+  local starts = call('ZMSCORE', started, key, otherSpellingOf(key) or key)
+  return math.max(tonumber(starts[1]) or 0, tonumber(starts[2]) or 0)
+end
+lines.runningOf, lines.lastStartOf = runningOf, lastStartOf
+local function spellingInUse(key)
+  local other = otherSpellingOf(key)
+  return other and call('EXISTS', lineOf(other)) == 1 and call('EXISTS', lineOf(key)) == 0 and other or key
+end
 local function freePlacesOf(key)
   if most == 0 or key == NO_KEY then return math.huge end
-  return most - tonumber(call('HGET', running, key) or 0)
+  return most - runningOf(key)
 end
 local burstUs = every > 0 and (math.max(1, math.floor(100 * 1000 / every)) - 1) * every or 0
 local function nextStartOf(key)
   if every == 0 or key == NO_KEY then return 0 end
-  return math.max((tonumber(call('ZSCORE', started, key)) or 0) + every, nowUs - burstUs)
+  return math.max(lastStartOf(key) + every, nowUs - burstUs)
 end
 local function isHeldBack(key)
   if freePlacesOf(key) <= 0 then return call('ZADD', full, '0', key) end
@@ -315,7 +433,10 @@ local function checkPlaces(worker, left)
       callLater('HDEL', places, tag)
       callLater('HDEL', taken, attempt)
       if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
-      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
+      if most > 0 and call('ZREM', full, key, otherSpellingOf(key) or key) > 0 then
+        seatAgain(key)
+        if otherSpellingOf(key) then seatAgain(otherSpellingOf(key)) end
+      end
       if name then left(name, book, tag) end
     end
   end
@@ -345,6 +466,30 @@ local function seatDue(mostKeys)
   local outdated = every > 0 and call('ZCOUNT', started, '-inf', digits(nowUs - every - burstUs)) or 0
   if outdated > 0 then call('ZREMRANGEBYRANK', started, 0, math.min(outdated, FORGOTTEN_STARTS) - 1) end
 end
+local OWNER = -1
+local families = base .. 'families'
+local hasFamilies
+local function hasFamily(name)
+  if hasFamilies == nil then hasFamilies = call('EXISTS', families) == 1 end
+  return hasFamilies and call('EXISTS', base .. 'family$' .. name) == 1
+end
+local function headOf(family) return firstIn(base .. 'family$' .. family) end
+local function updateFamily(family, name, score)
+  local set = base .. 'family$' .. family
+  if score then call('ZADD', set, score, name) else call('ZREM', set, name) end
+  local head, headScore = firstIn(set)
+  if not head then
+    call('ZREM', families, family)
+    return
+  end
+  call('ZADD', families, 'NX', digits(now), family)
+  hasFamilies = true
+  if headScore ~= OWNER and headScore < math.huge then return head end
+end
+local function removeFamilies()
+  for _, family in ipairs(call('ZRANGE', families, 0, -1)) do call('UNLINK', base .. 'family$' .. family) end
+  call('UNLINK', families)
+end
 local AWAY_MS = 5000
 local SCHEDULED_MS = 15000
 local clearsLeft = 1000
@@ -355,18 +500,38 @@ local function groupOf(name)
   local text = name and call('HGET', calls, name)
   return text and cjson.decode(text) or nil
 end
+local function familyOf(name, group) return group.family or hasFamily(name) and name end
+local function scoreInFamily(group)
+  local waiting, survivor = group.waiting, group.running
+  if survivor then return group.isOrdered and survivor.isReplaced and '+inf' or OWNER end
+  return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and waiting.score or '+inf')
+end
 local function settleGroup(name, group)
   local waiting, at = group.waiting, group.running and group.running.awayUntil
+  local family = familyOf(name, group)
+  local nextOwner = family and updateFamily(family, name, scoreInFamily(group))
   if waiting and not waiting.isLined and not group.running then
     if waiting.dueAt > now then
       at = waiting.dueAt
-    else
+    elseif not family or nextOwner == name then
       lineUp(group.key, waiting.mark, tonumber(waiting.score))
       waiting.isLined = true
+      nextOwner = family and updateFamily(family, name, OWNER)
     end
   end
   if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
   if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
+  if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = family}) end
+end
+local FAMILY_CHECK_MS, FAMILY_BATCH_SIZE = 250, 50
+local function checkFamilies()
+  if now - state.checkedAt < FAMILY_CHECK_MS then return end
+  for _, family in ipairs(call('ZRANGE', families, 0, FAMILY_BATCH_SIZE - 1)) do
+    local head = headOf(family) or family
+    state.checkedAt = now
+    call('ZADD', families, digits(now), family)
+    if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = family}) end
+  end
 end
 local function replaceSurvivor(group, gone)
   if group.waiting then
@@ -379,7 +544,11 @@ local function replaceSurvivor(group, gone)
   local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
   if not heir[1] then return end
   local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
-  group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
+  local eta = group.includesScheduled and etaOf(readMessage(entryOf(heir[1]).text).headers) or 0
+  local dueAt = not gone.eta and gone.dueAt or now
+  group.waiting = {
+    mark = heir[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = gone.merged,
+  }
 end
 local function loseRunning(group)
   local gone = group.running
@@ -402,11 +571,10 @@ local function noteWhere(name, group, where)
   settleGroup(name, group)
 end
 local function admitCall(group, entry, unique, message)
-  if group and group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.mark) end
-  if group and message.isRetry then return merge(group.waiting or group.running, entry.mark) end
-  group = group or {key = entry.key}
-  group.keepsLast = unique.keepsLast
   local waiting = group.waiting
+  if group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.mark) end
+  if (waiting or group.running) and message.isRetry then return merge(waiting or group.running, entry.mark) end
+  group.keepsLast, group.includesScheduled = unique.keepsLast, unique.includeScheduled
   local joinsRunning = not waiting and group.running and not group.keepsLast and message.headers.parent_id ~= group.running.id
   if joinsRunning then return merge(group.running, entry.mark) end
   if not waiting then
@@ -418,7 +586,9 @@ local function admitCall(group, entry, unique, message)
     waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
     waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
   end
-  waiting.dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
+  local dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
+  local eta = waiting.mark ~= entry.mark and waiting.eta or waiting.mark == entry.mark and entry.eta or 0
+  waiting.dueAt, waiting.eta = math.max(dueAt, eta), eta > dueAt and eta or nil
   settleGroup(entry.call, group)
 end
 local function noteTaken(entry, book, tag)
@@ -478,9 +648,9 @@ local function addEnded(set, outcome)
   call('HSET', outcomes, set.merged, outcome)
   call('RPUSH', ended, set.merged)
 end
-local function withoutExpiry(text)
-  local changed = withField(text, 'expires', 'null')
-  return changed and withoutExpiry(changed) or text
+local function withoutField(text, name)
+  local changed = withField(text, name, 'null')
+  return changed and withoutField(changed, name) or text
 end
 local function nextMerged()
   while clearsLeft > 0 do
@@ -503,7 +673,7 @@ local function readMerged()
   local mark, number = nextMerged()
   if not mark then return end
   local entry, outcome = entryOf(mark), call('HGET', outcomes, number) or ''
-  local text = outcome == '' and entry.text or withHeader(withoutExpiry(entry.text), 'arpeggio_merged', outcome)
+  local text = outcome == '' and entry.text or withHeader(withoutField(withoutField(entry.text, 'expires'), 'eta'), 'arpeggio_merged', outcome)
   return entry, text, function()
     call('ZREM', setOf({merged = number}), mark)
     forget(entry)
@@ -529,18 +699,92 @@ function lines.endSurvivor(name, id, outcome, isUnshared)
   settleGroup(name, group)
   return false
 end
+local separated = base .. 'separated'
+local SEPARATED_SECONDS = 86400
+local function noteSeparated(task, header)
+  if not header then return end
+  local count = tonumber(string.match(call('HGET', separated, task) or '0', '^%d+')) + 1
+  call('HSET', separated, task, digits(count) .. ' ' .. string.sub(header, 1, 200))
+  call('EXPIRE', separated, SEPARATED_SECONDS)
+end
+local function continues(group, message)
+  local survivor = group and group.running
+  if not survivor then return false end
+  if survivor.id == message.id then return message.isRetry or survivor.isReplaced end
+  return survivor.isReplaced and lines.isPartOfReplacement and lines.isPartOfReplacement(group, message)
+end
+local function firstNameInUse(names)
+  for _, name in ipairs(names) do
+    local group = groupOf(name)
+    if group or hasFamily(name) then return name, group end
+  end
+  return names[1]
+end
+local function findAmongEqualCalls(message, names, headers)
+  local family, group = firstNameInUse(names)
+  local isFamily = hasFamily(family)
+  if not (group or isFamily) then return family, nil, {headers = headers} end
+  local owner = isFamily and headOf(family) or family
+  local ownerGroup = owner == family and group or groupOf(owner)
+  if continues(ownerGroup, message) then return owner, ownerGroup end
+  if group and group.headers == headers then return family, group end
+  local name = redis.sha1hex(family .. (headers or ''))
+  local header = ownerGroup and differingHeader(ownerGroup.headers, headers)
+  return name, groupOf(name), {headers = headers, family = family, separatedBy = header}
+end
+local function findInStrictOrder(message, key, names, headers)
+  local family = redis.sha1hex('order' .. plainKeyOf(key))
+  local owner = headOf(family)
+  local ownerGroup = groupOf(owner)
+  local isBack = isSurvivorBack(ownerGroup, message) or continues(ownerGroup, message)
+  if isBack then return owner, ownerGroup end
+  local fields = {headers = headers, family = family, isOrdered = true}
+  if not names then return redis.sha1hex(family .. digits(nextNumber())), nil, fields end
+  for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
+  local name, group = firstNameInUse(names)
+  return name, group, fields
+end
+local function findGroup(message, key, names, rule, isOrdered)
+  local headers = names and applicationHeadersOf(message, rule)
+  if isOrdered then return findInStrictOrder(message, key, names, headers) end
+  if names then return findAmongEqualCalls(message, names, headers) end
+end
+local function newGroup(key, fields, task)
+  local first = not fields.isOrdered and fields.family and not hasFamily(fields.family) and groupOf(fields.family)
+  if first then
+    updateFamily(fields.family, fields.family, '+inf')
+    if first.waiting then lines.putBack(first.waiting.mark) end
+    settleGroup(fields.family, first)
+  end
+  noteSeparated(task, fields.separatedBy)
+  return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered}
+end
+function lines.addRuleCounts(reading)
+  reading.keyed, reading.missingKey = state.keyed > 0 and state.keyed or nil, state.missingKey > 0 and state.missingKey or nil
+  local all = call('HGETALL', separated)
+  for at = 1, #all, 2 do
+    local count, header = string.match(all[at + 1], '^(%d+) (.*)')
+    reading.separatedByHeader = reading.separatedByHeader or {}
+    reading.separatedByHeader[all[at]] = {header = header, calls = tonumber(count)}
+  end
+  return reading
+end
 
 local aside = base .. 'aside'
 local function placeOf(entry)
   if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end
-  local waiting = (groupOf(entry.call) or {}).waiting
-  if waiting and waiting.mark == entry.mark and waiting.isLined then return tonumber(waiting.score), waiting end
+  local group = groupOf(entry.call) or {}
+  local waiting = group.waiting
+  if waiting and waiting.mark == entry.mark and waiting.isLined then return tonumber(waiting.score), group end
+end
+local function isAwaited(name, group)
+  return call('EXISTS', setOf(group.waiting)) == 1 or not group.isOrdered and familyOf(name, group)
 end
 function lines.setAside(mark, forMs)
   if not call('ZSCORE', aside, mark) then
     local entry = entryOf(mark)
-    local score, survivor = placeOf(entry)
-    if not (score and call('ZSCORE', lineOf(entry.key), mark)) or survivor and call('EXISTS', setOf(survivor)) == 1 then return end
+    local score, group = placeOf(entry)
+    if not (score and call('ZSCORE', lineOf(entry.key), mark)) or group and isAwaited(entry.call, group) then return end
     leaveLine(entry.key, mark)
     unseatIfEmpty(entry.key)
   end
@@ -634,12 +878,16 @@ end
 function lines.admit(text, from)
   sorting = sorting or cjson.decode(sortingText)
   local message = readMessage(text)
-  local key = keyOf(message, sorting.key)
+  local key = keyOf(message, sorting)
   local unique = message.id and sorting.unique[message.task or false]
-  local name = unique and callOf(message, key, unique.key) or nil
-  local group = groupOf(name)
+  local names, lacksKey
+  if unique then names, lacksKey = callNamesOf(message, key, unique) end
+  local name, group, fields = findGroup(message, key, names, unique, sorting.strictOrder and message.id and key ~= NO_KEY)
   local isSurvivor = isSurvivorBack(group, message)
-  if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+  if not isSurvivor and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
+  key = group and group.key or spellingInUse(key)
+  local waitsHere = names and name and unique.includeScheduled and not (isSurvivor or message.isRetry)
+  if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
     return false
   end
@@ -649,6 +897,11 @@ function lines.admit(text, from)
   if before and (hasYielded and not isRequeued or message.headers['arpeggio_unbegun'] == tag) then giveStartBack(key, startUs) end
   local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
+  entry.eta = waitsHere and etaOf(message.headers)
+  if (sorting.key or unique and unique.key) and not (before or message.isRetry) then
+    state.keyed = state.keyed + 1
+    if lacksKey or sorting.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
+  end
   entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
   keep(entry, message.id or '?')
   if type(message.headers['arpeggio_merged']) == 'string' then
@@ -656,7 +909,9 @@ function lines.admit(text, from)
     call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
     addEnded(set, '')
   elseif name and not isSurvivor then
-    admitCall(group, entry, unique, message)
+    local merged = state.merged
+    admitCall(group or newGroup(key, fields, message.task), entry, names and unique or {}, message)
+    if state.merged > merged then call('HDEL', separated, message.task or '') end
   else
     lineUp(key, entry.mark, entry.score, before and not hasYielded)
     if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
@@ -707,6 +962,8 @@ end
 local function removeAll()
   for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
   call('UNLINK', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
+  call('UNLINK', separated)
+  removeFamilies()
   call('SREM', prefix .. 'arp:lined', queue)
   lines.isRemoved = true
 end
@@ -719,7 +976,8 @@ function lines.follow()
     if call('EXISTS', texts, ended) > 0 then return false end
     if not wanted then return removeAll() end
     call('SADD', prefix .. 'arp:lined', queue)
-    state.sorting = wanted
+    call('UNLINK', separated)
+    state.sorting, state.keyed, state.missingKey = wanted, 0, 0
   end
   return true
 end
@@ -728,7 +986,7 @@ function lines.tend(endings, worker)
   local keys = {}
   for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
   local unseen = call('EXISTS', unpack(keys))
-  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
+  if unseen > 0 or call('EXISTS', texts, workers, timers, families) > 0 then call('HDEL', texts, '') end
   local isSorting = lines.isOpen
   for at, ending in ipairs(endings) do
     local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
@@ -744,6 +1002,7 @@ function lines.tend(endings, worker)
   if not lines.isOpen then return end
   freePlaces(noteLeftWorker)
   seatDue(PORTION)
+  checkFamilies()
   endTimers(PORTION, function(id)
     schedule = schedule or openSchedule()
     return schedule.named(cjson.encode(id))[1] ~= nil
@@ -1190,7 +1449,7 @@ local function startsOf(key, queue, time)
   if not rule then return math.huge, 0 end
   local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
   most, every = tonumber(most or 0), tonumber(every or 0)
-  if (string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
+  if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
     starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
@@ -1381,7 +1640,7 @@ local function refusalOfQueue(queue)
   local starts, againMs = startsOf(rules, queue, serverTime())
   if starts <= 0 then return {verdict = 'Shut', againMs = againMs} end
 end
-local function isParked(queue) return string.byte(redis.call('HGET', rules, queue) or '', -1) == 125 end
+local function isParked(queue) return string.find(redis.call('HGET', rules, queue) or '', '{', 1, true) ~= nil end
 local taken, mayRun = {}, {verdict = 'Run'}
 local function enter(message, entry)
   redis.call('HSET', book, message.tag, entry)
@@ -1591,7 +1850,7 @@ local function startsOf(key, queue, time)
   if not rule then return math.huge, 0 end
   local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
   most, every = tonumber(most or 0), tonumber(every or 0)
-  if (string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
+  if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
     starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))
@@ -1983,7 +2242,7 @@ local function startsOf(key, queue, time)
   if not rule then return math.huge, 0 end
   local paused, most, every = string.match(rule, '^(%d+) (%d+) (%d+)')
   most, every = tonumber(most or 0), tonumber(every or 0)
-  if (string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
+  if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if most > 0 then
     starts = math.max(0, most - countPlaces(key .. ':places:' .. queue, most, time))

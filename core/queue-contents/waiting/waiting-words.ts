@@ -44,6 +44,9 @@ const parkedWords: Readonly<Record<Parked['reason'], (parked: Parked) => string>
   RateLimit: (parked) =>
     `for its key, ${inLine(parked)}: perKey.rateLimit lets ${parked.limit ?? 'few'} begin, this one in ${soonest(parked)}`,
   Debounce: (parked) => `for its debounce, which ends in ${soonest(parked)}`,
+  Eta: (parked) => `for its eta, which comes in ${waitText(parked.soonestSeconds ?? 0)}`,
+  StrictOrder: (parked) =>
+    `for the retry of task ${parked.survivor ?? ''}, ${inLine(parked)}: perKey.strictOrder lets no task overtake it`,
   EqualTask: ({ survivor = '' }) => `for the end of the equal task ${survivor}`,
   Merged: ({ survivor = '' }) => `for the outcome of task ${survivor}, into which it is merged`,
   Suspended: () => 'until its Workflow is resumed',
@@ -60,6 +63,7 @@ function aheadOfParked(parked: Parked): string {
   if (parked.ahead !== undefined) return `${numberText(parked.ahead)} of ${keyText(parked)}`;
   if (parked.reason === 'Suspended') return 'its Workflow is suspended';
   if (parked.reason === 'Debounce') return 'its debounce';
+  if (parked.reason === 'Eta') return 'its eta';
   return `${parked.reason === 'EqualTask' ? 'the equal task' : 'merged into'} ${parked.survivor ?? 'a task that has ended'}`;
 }
 

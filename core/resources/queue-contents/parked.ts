@@ -17,16 +17,27 @@ const keyFields = {
 export const parkedSchema = z
   .strictObject({
     reason: z
-      .enum(['Turn', 'MaxInFlight', 'RateLimit', 'Debounce', 'EqualTask', 'Merged', 'Outcome', 'Suspended'])
+      .enum([
+        'Turn',
+        'MaxInFlight',
+        'RateLimit',
+        'Debounce',
+        'EqualTask',
+        'Merged',
+        'Outcome',
+        'Suspended',
+        'Eta',
+        'StrictOrder',
+      ])
       .describe(
-        'Turn: no limit of its key holds it. MaxInFlight and RateLimit: that limit of perKey does. Debounce: it waits for quiet. EqualTask: it begins after the survivor. Merged: it gets the outcome of the survivor. Outcome: the survivor has ended, and a worker has to store that for this task. Suspended: its Workflow is.',
+        'Turn: no limit of its key holds it. MaxInFlight and RateLimit: that limit of perKey does. Debounce: it waits for quiet. EqualTask: it begins after the survivor. Merged: it gets the outcome of the survivor. Outcome: the survivor has ended, and a worker has to store that for this task. Suspended: its Workflow is. Eta: it is a unique call whose eta has not come. StrictOrder: an earlier task of its key is waiting for a retry.',
       ),
     ...keyFields,
     ahead: count().describe('How many tasks of its key begin before it.').exactOptional(),
     running: count().describe('How many tasks of its key workers have.').exactOptional(),
     limit: z.string().describe('The value of the limit that holds it.').exactOptional(),
-    survivor: z.string().describe('The id of the equal task for which it waits.').exactOptional(),
-    soonestSeconds: count().describe('Its rate or debounce holds it at least so much longer.').exactOptional(),
+    survivor: z.string().describe('The id of the task for which it waits.').exactOptional(),
+    soonestSeconds: count().describe('Its rate, debounce or eta holds it at least so much longer.').exactOptional(),
   })
   .describe('Present if the task is sorted by key, in a TaskQueue with perKey or unique: what it waits for.');
 

@@ -6,19 +6,24 @@
 
 local aside = base .. 'aside'
 
--- The score in its line of a message that waits for nothing but its turn, and its `waiting` if it is a survivor.
+-- The score in its line of a message that waits for nothing but its turn, and its group if it is a survivor.
 local function placeOf(entry)
   if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end
-  local waiting = (groupOf(entry.call) or {}).waiting
-  if waiting and waiting.mark == entry.mark and waiting.isLined then return tonumber(waiting.score), waiting end
+  local group = groupOf(entry.call) or {}
+  local waiting = group.waiting
+  if waiting and waiting.mark == entry.mark and waiting.isLined then return tonumber(waiting.score), group end
+end
+
+local function isAwaited(name, group)
+  return call('EXISTS', setOf(group.waiting)) == 1 or not group.isOrdered and familyOf(name, group)
 end
 
 -- A survivor for which others wait stays in its line, and an equal call that comes later puts it back there.
 function lines.setAside(mark, forMs)
   if not call('ZSCORE', aside, mark) then
     local entry = entryOf(mark)
-    local score, survivor = placeOf(entry)
-    if not (score and call('ZSCORE', lineOf(entry.key), mark)) or survivor and call('EXISTS', setOf(survivor)) == 1 then return end
+    local score, group = placeOf(entry)
+    if not (score and call('ZSCORE', lineOf(entry.key), mark)) or group and isAwaited(entry.call, group) then return end
     leaveLine(entry.key, mark)
     unseatIfEmpty(entry.key)
   end

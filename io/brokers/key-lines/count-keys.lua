@@ -12,15 +12,18 @@ local base, call = parked.lines.base, redis.call
 local cursors, keys, calls, seen = {}, {}, {}, {}
 
 local function countKey(key)
-  if not seen[key] then keys[#keys + 1] = {key, call('ZCARD', base .. 'line$' .. key), parked.runningOf(key)} end
-  seen[key] = true
+  key = parked.lines.plainKeyOf(key)
+  if seen[key] then return end
+  local other = parked.lines.otherSpellingOf(key)
+  local waiting = call('ZCARD', base .. 'line$' .. key) + (other and call('ZCARD', base .. 'line$' .. other) or 0)
+  keys[#keys + 1], seen[key] = {key, waiting, parked.lines.runningOf(key)}, true
 end
 
 local function countCall(name, text)
   local group = cjson.decode(text)
   local function mergedInto(survivor) return survivor and call('ZCARD', base .. 'merged$' .. survivor.merged) or 0 end
   local outside, merged = group.waiting and not group.waiting.isLined and 1 or 0, mergedInto(group.waiting) + mergedInto(group.running)
-  if outside + merged > 0 then calls[#calls + 1] = {name, group.key, outside, merged} end
+  if outside + merged > 0 then calls[#calls + 1] = {name, parked.lines.plainKeyOf(group.key), outside, merged} end
 end
 
 -- A scan may miss a key that changes its seat meanwhile. Those with many messages are found by their messages too.

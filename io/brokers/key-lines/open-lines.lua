@@ -11,6 +11,8 @@
 --   parker       names who moves the messages of RabbitMQ here. It expires by itself
 --   newcomers, turns, full, later, started, running, taken, workers, places$<worker>   see `turns.lua`
 --   calls, timers, merged$<number>, ended, outcomes                                    see `unique.lua`
+--   families, family$<name>                                                            see `families.lua`
+--   separated                                                                          see `find-group.lua`
 --   aside                                                                              see `aside.lua`
 -- A key is `=` and its text, the empty text for messages without one, or `?` for those that cannot be read.
 -- The set `BrokerKeys.linedQueues` has the queues for which any of this exists.
@@ -18,7 +20,7 @@
 --include ../redis/ring.lua
 
 -- Whether a text of `rulesText` has rules by key.
-local function hasKeyRules(rule) return rule and string.byte(rule, -1) == 125 end
+local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
 
 -- Without rules by key, the lines only return their messages. Call `close` last. A queue without lines pays for none of
 -- the functions in here.
@@ -30,9 +32,9 @@ local function openLines(prefix, queue, rule, time)
   local RANK, NO_KEY, UNREADABLE = 2 ^ 44, '', '?'
   local function digits(number) return format('%d', number) end
 
-  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*)')
+  local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
   most, every = tonumber(most or 0), tonumber(every or 0)
-  local lines = {base = base, isPaused = paused == '1'}
+  local lines = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
 
   -- sorting      the digest of the rules by which the messages here were sorted; empty while they return to the lists
   -- limits       the limits by which keys were found to be `full` or due `later`
@@ -43,7 +45,12 @@ local function openLines(prefix, queue, rule, time)
   -- merged       how often a message was merged. It never falls
   -- mergedSince  see `unique.lua`
   -- maxPriority  of the queue on RabbitMQ, as a parker has found it (`park.lua`)
-  local fields = {'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority'}
+  -- keyed        how many messages a rule with a key has read since the rules changed, and `missingKey` how many lacked it
+  -- checkedAt    the millisecond at which families were last checked
+  local fields = {
+    'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
+    'checkedAt',
+  }
   local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
   for at, name in ipairs(fields) do
     stored[at] = at <= 2 and (stored[at] or '') or tonumber(stored[at] or 0)
@@ -111,8 +118,12 @@ local function openLines(prefix, queue, rule, time)
   end
 
 --include read-message.lua
+--include key-spellings.lua
+--include application-headers.lua
 --include turns.lua
+--include families.lua
 --include unique.lua
+--include find-group.lua
 --include running-survivor.lua
 --include aside.lua
 --include sort.lua

@@ -92,22 +92,32 @@ local function valueAt(message, path, isExact)
   if value ~= cjson.null then return value end
 end
 
-local function keyOf(message, path)
-  if not path then return NO_KEY end
-  local isRead, value = pcall(valueAt, message, path)
+-- The value at the first of a rule's paths that has one. Raises an error if there is none, and one of them cannot be read.
+local function firstValueOf(message, rule)
+  local ofTask = rule.fallbackKeysByTask and rule.fallbackKeysByTask[message.task or false]
+  if not (rule.fallbackKeys or ofTask) then return valueAt(message, rule.key) end
+  local isReadable = true
+  for _, paths in ipairs({{rule.key}, rule.fallbackKeys or {}, ofTask or {}}) do
+    for _, path in ipairs(paths) do
+      local isRead, value = pcall(valueAt, message, path)
+      if isRead and value ~= nil then return value end
+      isReadable = isReadable and isRead
+    end
+  end
+  assert(isReadable)
+end
+
+local function textOf(value) return type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value) end
+
+local function keyOf(message, rule)
+  if not rule.key then return NO_KEY end
+  local isRead, value = pcall(firstValueOf, message, rule)
   if not isRead or not message.envelope.body then return UNREADABLE end
   if value == nil then return NO_KEY end
-  local text = type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value)
+  local text = textOf(value)
   if #text <= MOST_KEY_BYTES then return '=' .. text end
   -- The cut must not split a character.
   return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
-end
-
--- The name that equal calls share. Nil if the message is equal to no other.
-local function callOf(message, key, path)
-  if key == UNREADABLE then return end
-  local isRead, value = pcall(path and valueAt or allArgumentsOf, message, path)
-  if isRead and value ~= nil then return redis.sha1hex(cjson.encode({message.task, key}) .. canonical(value)) end
 end
 
 -- In milliseconds. Nil for none, and for a time without a zone, which only the application can read.

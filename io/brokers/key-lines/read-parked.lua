@@ -25,18 +25,26 @@ local function openParked(prefix, queue)
     end
   end
 
-  function parked.runningOf(key) return tonumber(call('HGET', base .. 'running', key) or 0) end
-
   local function inLine(key, ahead)
-    local running = parked.runningOf(key)
+    local running = lines.runningOf(key)
     local facts = {reason = 'Turn', ahead = ahead, running = running}
     if key == '' then return facts end
-    local startUs = every > 0 and (tonumber(call('ZSCORE', base .. 'started', key)) or 0) + every or 0
+    local startUs = every > 0 and lines.lastStartOf(key) + every or 0
     if most > 0 and running >= most then
       facts.reason, facts.maxInFlight = 'MaxInFlight', most
     elseif startUs > nowUs then
       facts.reason, facts.soonestMs = 'RateLimit', (startUs - nowUs + ahead * every) / 1000
     end
+    return facts
+  end
+
+  local function inFamily(entry, group)
+    local set = base .. 'family$' .. (group.family or entry.call)
+    local owner = cjson.decode(call('HGET', base .. 'calls', call('ZRANGE', set, 0, 0)[1] or '') or '{}')
+    local id = owner.running and owner.running.id or owner.waiting and string.match(owner.waiting.mark, '^[^\n]*')
+    if not group.isOrdered then return {reason = 'EqualTask', survivor = id} end
+    local facts = inLine(entry.key, math.max(0, (call('ZRANK', set, entry.call) or 0) - (owner.running and 1 or 0)))
+    if facts.reason == 'Turn' and owner.running then facts.reason, facts.survivor = 'StrictOrder', id end
     return facts
   end
 
@@ -47,7 +55,10 @@ local function openParked(prefix, queue)
     if isTurnNext and call('ZSCORE', base .. 'aside', entry.mark) then return {reason = 'Suspended'} end
     local function has(survivor) return survivor and call('ZSCORE', base .. 'merged$' .. survivor.merged, entry.mark) end
     if waiting and waiting.mark == entry.mark then
-      return running and {reason = 'EqualTask', survivor = running.id} or {reason = 'Debounce', soonestMs = waiting.dueAt - nowUs / 1000}
+      local inMs = waiting.dueAt - nowUs / 1000
+      if running then return {reason = 'EqualTask', survivor = running.id} end
+      if inMs <= 0 and not call('ZSCORE', base .. 'timers', entry.call) then return inFamily(entry, group) end
+      return {reason = waiting.eta and 'Eta' or 'Debounce', soonestMs = inMs}
     end
     if has(waiting) then return {reason = 'Merged', survivor = string.match(waiting.mark, '^[^\n]*')} end
     return has(running) and {reason = 'Merged', survivor = running.id} or {reason = 'Outcome'}
@@ -57,7 +68,7 @@ local function openParked(prefix, queue)
   function parked.factsOf(entry)
     local ahead = call('ZRANK', base .. 'line$' .. entry.key, entry.mark)
     local facts = ahead and inLine(entry.key, ahead) or inGroup(entry)
-    facts.key = entry.key
+    facts.key = lines.plainKeyOf(entry.key)
     return cjson.encode(facts)
   end
 

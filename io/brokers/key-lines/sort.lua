@@ -26,12 +26,17 @@ end
 function lines.admit(text, from)
   sorting = sorting or cjson.decode(sortingText)
   local message = readMessage(text)
-  local key = keyOf(message, sorting.key)
+  local key = keyOf(message, sorting)
   local unique = message.id and sorting.unique[message.task or false]
-  local name = unique and callOf(message, key, unique.key) or nil
-  local group = groupOf(name)
+  local names, lacksKey
+  if unique then names, lacksKey = callNamesOf(message, key, unique) end
+  local name, group, fields = findGroup(message, key, names, unique, sorting.strictOrder and message.id and key ~= NO_KEY)
   local isSurvivor = isSurvivorBack(group, message)
-  if isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
+  -- The running call waits for the members of its replacement, so they must not wait for it.
+  if not isSurvivor and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
+  key = group and group.key or spellingInUse(key)
+  local waitsHere = names and name and unique.includeScheduled and not (isSurvivor or message.isRetry)
+  if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
     return false
   end
@@ -43,6 +48,11 @@ function lines.admit(text, from)
   if before and (hasYielded and not isRequeued or message.headers['UNBEGUN_HEADER'] == tag) then giveStartBack(key, startUs) end
   local keepsPlace = not (isRequeued or hasYielded and key == NO_KEY)
   local entry = {text = text, key = key, ending = from.ending, attempt = message.attempt, call = name}
+  entry.eta = waitsHere and etaOf(message.headers)
+  if (sorting.key or unique and unique.key) and not (before or message.isRetry) then
+    state.keyed = state.keyed + 1
+    if lacksKey or sorting.key and key == NO_KEY then state.missingKey = state.missingKey + 1 end
+  end
   -- On RabbitMQ, a message may come back through any list of its queue.
   entry.score = keepsPlace and before or (before and rankOf(before) or from.rank) * RANK + nextNumber()
   keep(entry, message.id or '?')
@@ -51,7 +61,9 @@ function lines.admit(text, from)
     call('ZADD', setOf(set), digits(entry.score % RANK), entry.mark)
     addEnded(set, '')
   elseif name and not isSurvivor then
-    admitCall(group, entry, unique, message)
+    local merged = state.merged
+    admitCall(group or newGroup(key, fields, message.task), entry, names and unique or {}, message)
+    if state.merged > merged then call('HDEL', separated, message.task or '') end
   else
     lineUp(key, entry.mark, entry.score, before and not hasYielded)
     if isSurvivor then noteWhere(name, group, {mark = entry.mark}) end
@@ -111,6 +123,8 @@ end
 local function removeAll()
   for _, worker in ipairs(call('ZRANGE', workers, 0, -1)) do call('UNLINK', base .. 'places$' .. worker) end
   call('UNLINK', base .. 'state', newcomers, turns, full, later, started, running, taken, workers, calls, timers, outcomes, aside)
+  call('UNLINK', separated)
+  removeFamilies()
   call('SREM', prefix .. 'LINED_QUEUES_KEY', queue)
   lines.isRemoved = true
 end
@@ -126,7 +140,8 @@ function lines.follow()
     if call('EXISTS', texts, ended) > 0 then return false end
     if not wanted then return removeAll() end
     call('SADD', prefix .. 'LINED_QUEUES_KEY', queue)
-    state.sorting = wanted
+    call('UNLINK', separated)
+    state.sorting, state.keyed, state.missingKey = wanted, 0, 0
   end
   return true
 end
@@ -140,7 +155,7 @@ function lines.tend(endings, worker)
   for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
   local unseen = call('EXISTS', unpack(keys))
   -- A server that is full lets a script go on once it has written.
-  if unseen > 0 or call('EXISTS', texts, workers, timers) > 0 then call('HDEL', texts, '') end
+  if unseen > 0 or call('EXISTS', texts, workers, timers, families) > 0 then call('HDEL', texts, '') end
   local isSorting = lines.isOpen
   for at, ending in ipairs(endings) do
     local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
@@ -157,6 +172,7 @@ function lines.tend(endings, worker)
   if not lines.isOpen then return end
   freePlaces(noteLeftWorker)
   seatDue(PORTION)
+  checkFamilies()
   endTimers(PORTION, function(id)
     schedule = schedule or openSchedule()
     return schedule.named(cjson.encode(id))[1] ~= nil

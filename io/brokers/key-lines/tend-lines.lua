@@ -21,5 +21,6 @@ local reading = {
   merged = lines.isRemoved and 0 or lines.state.merged, hasWorkLeft = lines.hasWorkLeft, hasRoom = lines.hasRoom(),
   nextInMs = nextInMs < math.huge and nextInMs or nil,
 }
+lines.addRuleCounts(reading)
 lines.close()
 return cjson.encode(reading)

@@ -31,16 +31,35 @@ local function firstIn(set)
   return first[1], tonumber(first[2])
 end
 
+-- Both spellings of a key share its permits and its rate.
+local function runningOf(key)
+  local counts = call('HMGET', running, key, otherSpellingOf(key) or key)
+  return (counts[1] or 0) + (otherSpellingOf(key) and counts[2] or 0)
+end
+
+local function lastStartOf(key)
+  local starts = call('ZMSCORE', started, key, otherSpellingOf(key) or key)
+  return math.max(tonumber(starts[1]) or 0, tonumber(starts[2]) or 0)
+end
+
+lines.runningOf, lines.lastStartOf = runningOf, lastStartOf
+
+-- A message joins the waiting messages of the other spelling, so that the order within its key holds.
+local function spellingInUse(key)
+  local other = otherSpellingOf(key)
+  return other and call('EXISTS', lineOf(other)) == 1 and call('EXISTS', lineOf(key)) == 0 and other or key
+end
+
 local function freePlacesOf(key)
   if most == 0 or key == NO_KEY then return math.huge end
-  return most - tonumber(call('HGET', running, key) or 0)
+  return most - runningOf(key)
 end
 
 -- As `nextStart` in `queue-rules.lua`: a fast rate allows a short burst, because workers look only now and then.
 local burstUs = every > 0 and (math.max(1, math.floor(CATCH_UP_MS * 1000 / every)) - 1) * every or 0
 local function nextStartOf(key)
   if every == 0 or key == NO_KEY then return 0 end
-  return math.max((tonumber(call('ZSCORE', started, key)) or 0) + every, nowUs - burstUs)
+  return math.max(lastStartOf(key) + every, nowUs - burstUs)
 end
 
 -- Seats a key that may not begin a task now, and says whether it did.
@@ -149,7 +168,10 @@ local function checkPlaces(worker, left)
       callLater('HDEL', places, tag)
       callLater('HDEL', taken, attempt)
       if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
-      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
+      if most > 0 and call('ZREM', full, key, otherSpellingOf(key) or key) > 0 then
+        seatAgain(key)
+        if otherSpellingOf(key) then seatAgain(otherSpellingOf(key)) end
+      end
       if name then left(name, book, tag) end
     end
   end

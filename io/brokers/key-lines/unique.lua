@@ -2,9 +2,11 @@
 -- worker reports the outcome (`end-unique.lua`), and then go to workers with that outcome in a header.
 --
 --   calls            a hash: the name that equal calls share → a JSON object
---     key, keepsLast
+--     key, keepsLast, includesScheduled
+--     headers        the application headers that all its calls have (`application-headers.lua`)
+--     family         its family, unless that has the group's own name. It `isOrdered` under `strictOrder` (`families.lua`)
 --     waiting        the survivor that has not begun: its `mark`, its `score` in the line, `since` and `dueAt`, `isLined`,
---                    and `merged`, the number of its set
+--                    and `merged`, the number of its set. It has an `eta` if that is what it waits for
 --     running        the survivor that has begun: its `id`, `retries` and `merged`, and where it is. That is `book` and
 --                    `tag` at a worker, `mark` in a line again, or nowhere in sight until `awayUntil`. It
 --                    `wasScheduled` if it was last seen in the schedule
@@ -31,19 +33,44 @@ local function groupOf(name)
   return text and cjson.decode(text) or nil
 end
 
--- Lets the waiting survivor join its line if its time has come, and stores the group.
+local function familyOf(name, group) return group.family or hasFamily(name) and name end
+
+-- Under `strictOrder` a replaced survivor gives its key up, because its replacement may need that key.
+local function scoreInFamily(group)
+  local waiting, survivor = group.waiting, group.running
+  if survivor then return group.isOrdered and survivor.isReplaced and '+inf' or OWNER end
+  return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and waiting.score or '+inf')
+end
+
+-- Lets the waiting survivor join its line if its time has come and its family allows it, and stores the group.
 local function settleGroup(name, group)
   local waiting, at = group.waiting, group.running and group.running.awayUntil
+  local family = familyOf(name, group)
+  local nextOwner = family and updateFamily(family, name, scoreInFamily(group))
   if waiting and not waiting.isLined and not group.running then
     if waiting.dueAt > now then
       at = waiting.dueAt
-    else
+    elseif not family or nextOwner == name then
       lineUp(group.key, waiting.mark, tonumber(waiting.score))
       waiting.isLined = true
+      nextOwner = family and updateFamily(family, name, OWNER)
     end
   end
   if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name) end
   if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
+  if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = family}) end
+end
+
+-- A worker of 0.4.0 ends a group without telling its family. So some families are checked a few times a second.
+local FAMILY_CHECK_MS, FAMILY_BATCH_SIZE = 250, 50
+local function checkFamilies()
+  if now - state.checkedAt < FAMILY_CHECK_MS then return end
+  for _, family in ipairs(call('ZRANGE', families, 0, FAMILY_BATCH_SIZE - 1)) do
+    local head = headOf(family) or family
+    state.checkedAt = now
+    call('ZADD', families, digits(now), family)
+    if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = family}) end
+  end
 end
 
 -- A survivor has gone without an outcome. Its merged messages get another one.
@@ -59,7 +86,11 @@ local function replaceSurvivor(group, gone)
   local heir = call(group.keepsLast and 'ZPOPMAX' or 'ZPOPMIN', setOf(gone))
   if not heir[1] then return end
   local score = rankOf(tonumber(call('ZSCORE', order, heir[1]))) * RANK + tonumber(heir[2])
-  group.waiting = {mark = heir[1], score = digits(score), since = now, dueAt = gone.dueAt or now, merged = gone.merged}
+  local eta = group.includesScheduled and etaOf(readMessage(entryOf(heir[1]).text).headers) or 0
+  local dueAt = not gone.eta and gone.dueAt or now
+  group.waiting = {
+    mark = heir[1], score = digits(score), since = now, dueAt = math.max(dueAt, eta), eta = eta > dueAt and eta or nil, merged = gone.merged,
+  }
 end
 
 local function loseRunning(group)
@@ -87,14 +118,13 @@ local function noteWhere(name, group, where)
   settleGroup(name, group)
 end
 
--- A call whose entry is kept already survives or is merged. A retry is older than any survivor, so it replaces none. Nor
+-- A call whose entry is kept already survives or is merged. `group` may be new, and then has no survivor. A retry is older than any survivor, so it replaces none. Nor
 -- does a former survivor whose worker died after it had reported the end.
 local function admitCall(group, entry, unique, message)
-  if group and group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.mark) end
-  if group and message.isRetry then return merge(group.waiting or group.running, entry.mark) end
-  group = group or {key = entry.key}
-  group.keepsLast = unique.keepsLast
   local waiting = group.waiting
+  if group.running and group.running.id == message.headers[BEHIND_HEADER] then return merge(group.running, entry.mark) end
+  if (waiting or group.running) and message.isRetry then return merge(waiting or group.running, entry.mark) end
+  group.keepsLast, group.includesScheduled = unique.keepsLast, unique.includeScheduled
   -- A task that sends itself again means another run, or its loop would end after one round.
   local joinsRunning = not waiting and group.running and not group.keepsLast and message.headers.parent_id ~= group.running.id
   if joinsRunning then return merge(group.running, entry.mark) end
@@ -108,7 +138,9 @@ local function admitCall(group, entry, unique, message)
     waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
     waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
   end
-  waiting.dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
+  local dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
+  local eta = waiting.mark ~= entry.mark and waiting.eta or waiting.mark == entry.mark and entry.eta or 0
+  waiting.dueAt, waiting.eta = math.max(dueAt, eta), eta > dueAt and eta or nil
   settleGroup(entry.call, group)
 end
 
@@ -181,9 +213,9 @@ local function addEnded(set, outcome)
   call('RPUSH', ended, set.merged)
 end
 
-local function withoutExpiry(text)
-  local changed = withField(text, 'expires', 'null')
-  return changed and withoutExpiry(changed) or text
+local function withoutField(text, name)
+  local changed = withField(text, name, 'null')
+  return changed and withoutField(changed, name) or text
 end
 
 -- The mark of the next merged message whose outcome is known, and the number of its set. Nil also if too much has to be
@@ -212,8 +244,8 @@ local function readMerged()
   local mark, number = nextMerged()
   if not mark then return end
   local entry, outcome = entryOf(mark), call('HGET', outcomes, number) or ''
-  -- The call was made in time, however long its survivor took.
-  local text = outcome == '' and entry.text or withHeader(withoutExpiry(entry.text), 'MERGED_HEADER', outcome)
+  -- The call was made in time, however long its survivor took, and nothing is left to wait for.
+  local text = outcome == '' and entry.text or withHeader(withoutField(withoutField(entry.text, 'expires'), 'eta'), 'MERGED_HEADER', outcome)
   return entry, text, function()
     call('ZREM', setOf({merged = number}), mark)
     forget(entry)

@@ -27,7 +27,7 @@ export interface SamplePorts {
 export async function sampleEtasOnRabbit(ports: SamplePorts, queue: string): Promise<readonly string[]> {
   // Parking moves early messages into the schedule, and a message that is taken for a look would lose its place.
   const rule = await answered(ports.client.hget(new BrokerKeys(ports.prefix).traffic, queue));
-  if (rule?.endsWith('}') === true) return [''];
+  if (rule?.includes('{') === true) return [''];
   const tap = ports.transport.tap(queue);
   try {
     const taken = await takeWhileEarly(tap);

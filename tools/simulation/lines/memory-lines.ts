@@ -23,8 +23,8 @@ export interface Taker extends Pick<Place, 'worker' | 'tag'> {
 }
 
 /**
- * `open-lines.lua` for one queue, without a schedule and without portions. `test/conformance/key-lines-twin.test.ts`
- * compares the two.
+ * `open-lines.lua` for one queue, without a schedule, portions, families or second spellings of keys.
+ * `test/conformance/key-lines-twin.test.ts` compares the two.
  */
 export class MemoryLines {
   readonly turns: MemoryTurns;

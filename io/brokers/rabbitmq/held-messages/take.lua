@@ -57,7 +57,7 @@ local function refusalOfQueue(queue)
 end
 
 -- As `hasKeyRules` in `open-lines.lua`, which is too long to be included here.
-local function isParked(queue) return string.byte(redis.call('HGET', rules, queue) or '', -1) == 125 end
+local function isParked(queue) return string.find(redis.call('HGET', rules, queue) or '', '{', 1, true) ~= nil end
 
 local taken, mayRun = {}, {verdict = 'Run'}
 local function enter(message, entry)

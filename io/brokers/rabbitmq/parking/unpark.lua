@@ -17,7 +17,7 @@ local WATCHED_SECONDS = 7 * 86400
 
 local request, call = cjson.decode(ARGV[1]), redis.call
 local prefix, queue = request.prefix, request.queue
-local function isLined(name) return string.byte(call('HGET', prefix .. 'RULES_KEY', name) or '', -1) == 125 end
+local function isLined(name) return string.find(call('HGET', prefix .. 'RULES_KEY', name) or '', '{', 1, true) ~= nil end
 local function listsOf(name)
   local lists = {}
   for at, ending in ipairs(request.endings) do lists[at] = prefix .. name .. ending end

@@ -15,11 +15,11 @@ local function readLines(queue, unsorted)
   local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
   -- These lines are only looked at, so it does not matter by which rules they were sorted.
   lines.isOpen = true
-  return {
+  return lines.addRuleCounts({
     parked = lines.count(), unsorted = unsorted, startable = lines.startsWithin(request.soonMs), merged = lines.state.merged,
     fullKeys = redis.call('ZCARD', lines.base .. 'full'), hasMerged = lines.hasMerged(), isFull = not lines.hasRoom() or nil,
     keyless = redis.call('ZCARD', lines.base .. 'line$') + redis.call('ZCARD', lines.base .. 'line$?'),
-  }
+  })
 end
 
 local function lengthOf(key)

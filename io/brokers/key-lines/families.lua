@@ -1,0 +1,37 @@
+-- The part of `open-lines.lua` that runs related groups of `unique.lua` one at a time. A family is either equal calls
+-- whose application headers differ, or with `strictOrder` all calls of one key. Only its owner may be in a line or run.
+--
+--   family$<name>  a sorted set: the names of its groups. The owner has the score -1, a group that is due has the score of
+--                  its waiting message, and any other has +inf. A family of equal calls is named after its first group
+--   families       a sorted set: these names, by the millisecond of their latest check
+
+local OWNER = -1
+local families = base .. 'families'
+local hasFamilies
+
+local function hasFamily(name)
+  if hasFamilies == nil then hasFamilies = call('EXISTS', families) == 1 end
+  return hasFamilies and call('EXISTS', base .. 'family$' .. name) == 1
+end
+
+-- The name and score of the group that runs next, or is the owner already.
+local function headOf(family) return firstIn(base .. 'family$' .. family) end
+
+-- Stores the score of a group, or removes the group if `score` is nil. Returns the group that is to become the owner.
+local function updateFamily(family, name, score)
+  local set = base .. 'family$' .. family
+  if score then call('ZADD', set, score, name) else call('ZREM', set, name) end
+  local head, headScore = firstIn(set)
+  if not head then
+    call('ZREM', families, family)
+    return
+  end
+  call('ZADD', families, 'NX', digits(now), family)
+  hasFamilies = true
+  if headScore ~= OWNER and headScore < math.huge then return head end
+end
+
+local function removeFamilies()
+  for _, family in ipairs(call('ZRANGE', families, 0, -1)) do call('UNLINK', base .. 'family$' .. family) end
+  call('UNLINK', families)
+end

@@ -1,0 +1,90 @@
+-- The part of `open-lines.lua` that decides to which group of `unique.lua` a message belongs.
+--
+--   separated   a hash: a task → `<calls> <header>`: how many equal calls stayed separate since its last merge, and why
+
+local separated = base .. 'separated'
+local SEPARATED_SECONDS = 86400
+
+local function noteSeparated(task, header)
+  if not header then return end
+  local count = tonumber(string.match(call('HGET', separated, task) or '0', '^%d+')) + 1
+  call('HSET', separated, task, digits(count) .. ' ' .. string.sub(header, 1, 200))
+  call('EXPIRE', separated, SEPARATED_SECONDS)
+end
+
+-- Whether a message continues the running survivor. Its headers may have changed on the way.
+local function continues(group, message)
+  local survivor = group and group.running
+  if not survivor then return false end
+  if survivor.id == message.id then return message.isRetry or survivor.isReplaced end
+  return survivor.isReplaced and lines.isPartOfReplacement and lines.isPartOfReplacement(group, message)
+end
+
+local function firstNameInUse(names)
+  for _, name in ipairs(names) do
+    local group = groupOf(name)
+    if group or hasFamily(name) then return name, group end
+  end
+  return names[1]
+end
+
+-- The first of equal calls gets their shared name whatever its headers are, so that workers of 0.4.0 find its group.
+local function findAmongEqualCalls(message, names, headers)
+  local family, group = firstNameInUse(names)
+  local isFamily = hasFamily(family)
+  if not (group or isFamily) then return family, nil, {headers = headers} end
+  local owner = isFamily and headOf(family) or family
+  local ownerGroup = owner == family and group or groupOf(owner)
+  if continues(ownerGroup, message) then return owner, ownerGroup end
+  if group and group.headers == headers then return family, group end
+  local name = redis.sha1hex(family .. (headers or ''))
+  local header = ownerGroup and differingHeader(ownerGroup.headers, headers)
+  return name, groupOf(name), {headers = headers, family = family, separatedBy = header}
+end
+
+-- With `strictOrder` every message has a group, so that its key waits for its retries. A call that is not unique is alone
+-- in it.
+local function findInStrictOrder(message, key, names, headers)
+  local family = redis.sha1hex('order' .. plainKeyOf(key))
+  local owner = headOf(family)
+  local ownerGroup = groupOf(owner)
+  local isBack = isSurvivorBack(ownerGroup, message) or continues(ownerGroup, message)
+  if isBack then return owner, ownerGroup end
+  local fields = {headers = headers, family = family, isOrdered = true}
+  if not names then return redis.sha1hex(family .. digits(nextNumber())), nil, fields end
+  for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
+  local name, group = firstNameInUse(names)
+  return name, group, fields
+end
+
+-- Returns the name of the group, the group if it exists, and the fields that a new one gets. `names` are those of
+-- `callNamesOf`.
+local function findGroup(message, key, names, rule, isOrdered)
+  local headers = names and applicationHeadersOf(message, rule)
+  if isOrdered then return findInStrictOrder(message, key, names, headers) end
+  if names then return findAmongEqualCalls(message, names, headers) end
+end
+
+-- Makes a group that is not stored yet. The first group of its family may have been alone so far, and then becomes the owner.
+local function newGroup(key, fields, task)
+  local first = not fields.isOrdered and fields.family and not hasFamily(fields.family) and groupOf(fields.family)
+  if first then
+    updateFamily(fields.family, fields.family, '+inf')
+    if first.waiting then lines.putBack(first.waiting.mark) end
+    settleGroup(fields.family, first)
+  end
+  noteSeparated(task, fields.separatedBy)
+  return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered}
+end
+
+-- Adds to a `LinesReading` what shows that a rule does not do what its author meant.
+function lines.addRuleCounts(reading)
+  reading.keyed, reading.missingKey = state.keyed > 0 and state.keyed or nil, state.missingKey > 0 and state.missingKey or nil
+  local all = call('HGETALL', separated)
+  for at = 1, #all, 2 do
+    local count, header = string.match(all[at + 1], '^(%d+) (.*)')
+    reading.separatedByHeader = reading.separatedByHeader or {}
+    reading.separatedByHeader[all[at]] = {header = header, calls = tonumber(count)}
+  end
+  return reading
+end

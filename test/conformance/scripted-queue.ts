@@ -1,0 +1,110 @@
+import type { Redis } from 'ioredis';
+import { listEndings, prioritySeparator, queueKey } from '#core/celery/queue-key.ts';
+import { rulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { tagHead } from '#io/brokers/delivery-tag.ts';
+import type { LinesReading } from '#io/brokers/key-lines/key-lines.ts';
+import * as currentScripts from '#io/brokers/lua-scripts.ts';
+import { messagePriority } from '#io/brokers/message-text.ts';
+import { redisScript } from '#io/redis/redis-script.ts';
+
+export const queue = 'jobs';
+const keys = new BrokerKeys('');
+const endings = listEndings([prioritySeparator]);
+
+export interface Taken {
+  readonly tag: string;
+  readonly text: string;
+}
+
+/** The scripts that a worker of any release carries. */
+export type WorkerScripts = Pick<typeof currentScripts, 'takeFromRedisLua' | 'endUniqueLua'>;
+
+const compiled = new Map<string, ReturnType<typeof redisScript>>();
+
+/** The script with its last argument, in milliseconds, for the clock of Redis. */
+function withClock(source: string) {
+  const clock = 'local ms = table.remove(ARGV) local givenTime = {ms:sub(1, -4), ms:sub(-3) .. "000"}\n';
+  if (!compiled.has(source))
+    compiled.set(source, redisScript(clock + source.replaceAll("redis.call('TIME')", 'givenTime')));
+  return compiled.get(source)!;
+}
+
+/** Calls the scripts of one keyed queue directly, on a clock that the test moves. */
+export class ScriptedQueue {
+  nowMs = 1_800_000_000_000;
+  /** The number in the first tag of the latest `take`. */
+  firstTag = 0;
+  readonly #client: Redis;
+
+  constructor(client: Redis) {
+    this.#client = client;
+  }
+
+  async setRules(rules: TrafficRules | undefined): Promise<void> {
+    if (rules === undefined) await this.#client.hdel(keys.traffic, queue);
+    else await this.#client.hset(keys.traffic, queue, rulesText(rules));
+  }
+
+  async openDeath(death: string): Promise<void> {
+    await this.#client.hset(keys.deaths, death, 1);
+  }
+
+  async send(text: string): Promise<void> {
+    await this.#client.lpush(queueKey(queue, messagePriority(text)), text);
+  }
+
+  async take(incarnation: string, most: number, scripts: WorkerScripts = currentScripts): Promise<readonly Taken[]> {
+    const first = (this.firstTag += 10);
+    const { marked: marks, deaths, traffic: rules } = keys;
+    const worker = { tagHead: tagHead(incarnation), lists: '', marks, deaths, rules, rest: 'none', void: 'none' };
+    const request = { queues: [queue], steps: endings, first, most, atWork: 0 };
+    const args = [JSON.stringify(worker), JSON.stringify(request), this.nowMs];
+    const take = withClock(scripts.takeFromRedisLua);
+    const [, ...answer] = (await take.run(this.#client, [keys.unacked, keys.unackedIndex], args)) as string[];
+    const texts = answer.filter((_, at) => at % 2 === 1);
+    return texts.map((text, at) => ({ text, tag: `${worker.tagHead}${queue}:${first + at}` }));
+  }
+
+  async release({ tag }: Taken): Promise<void> {
+    await this.#client.multi().hdel(keys.unacked, tag).zrem(keys.unackedIndex, tag).exec();
+  }
+
+  async handBack(taken: Taken): Promise<void> {
+    await this.release(taken);
+    await this.#client.rpush(queueKey(queue, messagePriority(taken.text)), taken.text);
+  }
+
+  async report(
+    {
+      header,
+      id,
+      outcome,
+      isUnshared = false,
+    }: { header: string; id: string; outcome?: string | undefined; isUnshared?: boolean },
+    scripts: WorkerScripts = currentScripts,
+  ): Promise<void> {
+    const say = (...how: string[]) =>
+      withClock(scripts.endUniqueLua).run(this.#client, [], ['', header, id, ...how, this.nowMs]);
+    if (outcome === undefined) await say('Gone');
+    else if ((await say('Ended')) === 'Wanted') await say(isUnshared ? 'Unshared' : 'Outcome', outcome);
+  }
+
+  /** Returns how many messages had this id. */
+  async withdraw(id: string): Promise<number> {
+    const byId = withClock(currentScripts.linesByIdLua);
+    return ((await byId.run(this.#client, [], ['', queue, 'Discard', id, this.nowMs])) as string[]).length;
+  }
+
+  async tend(withinMs = 0): Promise<LinesReading> {
+    const request = JSON.stringify({ prefix: '', queue, endings, withinMs });
+    const answer = await withClock(currentScripts.tendLinesLua).run(this.#client, [], [request, this.nowMs]);
+    return JSON.parse(String(answer)) as LinesReading;
+  }
+
+  /** The keys of Redis that have messages, or belong to lines. */
+  async keysLeft(): Promise<readonly string[]> {
+    const all = await this.#client.keys('*');
+    return all.filter((key) => [queue, keys.unacked, keys.lines(queue)].some((head) => key.startsWith(head)));
+  }
+}
