@@ -5,7 +5,7 @@ import { startApiCluster, type ApiCluster } from '../../tools/cluster/api-level.
 import { runCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
-import { releases } from '../released/releases.ts';
+import { releasesSince } from '../released/releases.ts';
 import { kubectlOf, type Kubectl } from '../support/kubectl.ts';
 import { objectsAtRest, restoreObjects, type StoredObjects } from '../support/shared-clusters/stored-objects.ts';
 
@@ -46,7 +46,7 @@ async function isArpeggioServed(): Promise<boolean> {
   return (await cluster.api.call('GET', '/apis/arpeggio.dev/v1alpha1')).status !== 404;
 }
 
-describe.each(releases)('the chart of $version', ({ commit }) => {
+describe.each(releasesSince(1))('the chart of $version', ({ commit }) => {
   const released = join(REPOSITORY, 'test', 'released', commit);
   const manifests = readFileSync(join(released, 'manifests.yaml'), 'utf8');
   const objects = manifests.split('\n---\n').length;

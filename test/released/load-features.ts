@@ -1,12 +1,11 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { betweenWords, forPod, withLauncher, type CeleryDeployment } from './celery-deployments.ts';
+import { forPod, withLauncher, type CeleryDeployment } from './celery-deployments.ts';
 import { forVirtualHost } from './connection-lab.ts';
 import { celeryConnections, type FeatureLab } from './feature-lab.ts';
 import { loadState } from './load-state.ts';
 import { runSql } from './postgres-text.ts';
 import { writeRabbit, type RabbitContents } from './rabbit-text.ts';
 import { readRecording } from './recording.ts';
+import { recordedLauncherWords } from './released-launcher.ts';
 import { writeValues, type ValueFiles } from './value-files.ts';
 
 export interface LoadedFeatures {
@@ -19,8 +18,7 @@ export interface LoadedFeatures {
 /** Writes the folder `features` of a release into the servers of the lab. */
 export async function loadFeatures(lab: FeatureLab, commit: string): Promise<LoadedFeatures> {
   const { commands, objects, read } = readRecording(`${commit}/features`);
-  const text = readFileSync(join(import.meta.dirname, commit, 'features', 'launcher.txt'), 'utf8');
-  const recorded = text.split(betweenWords);
+  const recorded = recordedLauncherWords(commit);
   // Without the comment, an operator whose own launcher has not changed since would have nothing to keep or to replace.
   const launcher = recorded.with(0, `${recorded[0]}\n# released\n`);
   const state = {

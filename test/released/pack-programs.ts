@@ -38,11 +38,14 @@ async function bundled(checkout: string, folder: string): Promise<Archive> {
   };
 }
 
-/** The files of the npm package that `arpeggio/client` loads, unchanged and where npm puts them. */
+/**
+ * The files of the npm package that `arpeggio/client` and the kubectl plugin load, unchanged and where npm puts them. The
+ * wheel `arpeggio-cli` runs the same plugin, but includes a Node and is too large to keep.
+ */
 function installedClient(checkout: string): Archive {
   execFileSync(process.execPath, ['scripts/package.ts', 'dist', '--unpacked'], { cwd: checkout, stdio: 'inherit' });
   const read = (path: string): string => readFileSync(join(checkout, 'dist', 'npm', path), 'utf8');
-  const paths = new Set(['package.json', 'licenses.txt', 'cli/client.mjs']);
+  const paths = new Set(['package.json', 'licenses.txt', 'cli/client.mjs', 'cli/kubectl.mjs']);
   // The loop also visits what it adds.
   for (const path of paths)
     for (const [, chunk] of read(path).matchAll(/"\.\/(chunk-\w+\.mjs)"/g)) paths.add(`cli/${chunk}`);
