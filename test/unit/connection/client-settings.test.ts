@@ -1,0 +1,54 @@
+// test/cluster/installing.ts runs a real Celery client with the printed settings.
+import { expect, test } from 'vitest';
+import { clientSettings } from '#core/connection/client-settings.ts';
+import { parseConnection } from '#core/connection/connection.ts';
+
+function textFor(data: Record<string, string>): string {
+  const parsed = parseConnection(data);
+  if (!parsed.ok) throw new Error(parsed.error.message);
+  const secret = { namespace: 'demo', name: 'shop', connection: parsed.value };
+  const text = clientSettings(secret, (args) => `kubectl ${args} --context=dev`).join('\n');
+  expect(text).not.toContain('s3cret');
+  return text;
+}
+
+const redis = 'redis://user:s3cret@redis.data.svc:6379/0';
+
+test('a Redis in the cluster: both prefixes, and one forwarded port', () => {
+  const text = textFor({ broker: redis, results: redis, keyPrefix: 'a:', resultKeyPrefix: 'b:' });
+  expect(text).toContain(' broker_transport_options = {"global_keyprefix": "a:"}');
+  expect(text).toContain(' result_backend_transport_options = {"global_keyprefix": "b:"}');
+  expect(text).toContain('{name: CELERY_RESULT_BACKEND, valueFrom: {secretKeyRef: {name: shop, key: results}}}');
+  expect(text.match(/kubectl port-forward.*/g)).toEqual([
+    'kubectl port-forward -n data service/redis 16379:6379 --context=dev &',
+  ]);
+});
+
+test('RabbitMQ has no key prefix, and a port of its own', () => {
+  const text = textFor({ broker: 'amqp://user:s3cret@rabbit.data.svc/demo', results: redis, resultKeyPrefix: 'b:' });
+  expect(text).not.toContain('broker_transport_options');
+  expect(text).toMatch(/service\/rabbit 16379:5672.*\n.*service\/redis 16380:6379/);
+  expect(text).toMatch(/BROKER_URL=.*localhost:16379.*\n.*RESULT_BACKEND=.*localhost:16380/);
+});
+
+test('a server outside the cluster without prefixes needs only the URLs', () => {
+  const url = 'redis://:s3cret@redis.example:6379/0';
+  expect(textFor({ broker: url, results: url })).not.toMatch(/transport_options|port-forward|localhost|5\.3/);
+});
+
+test('a server with TLS is not forwarded, since its certificate would not match', () => {
+  const url = redis.replace('redis:', 'rediss:');
+  const text = textFor({ broker: url, results: url });
+  expect(text).toContain('broker_use_ssl');
+  expect(text).not.toContain('localhost');
+});
+
+test('Sentinels and priority lists are among the options', () => {
+  const url = 'sentinel://:s3cret@sentinel.data.svc:26379/0';
+  const keys = { masterName: 'main', sentinelPassword: 's3cret', prioritySeparator: ':', prioritySteps: '0,5' };
+  const text = textFor({ broker: url, results: url, ...keys });
+  expect(text).toContain('broker_transport_options = {"master_name": "main", "sep": ":", "priority_steps": [0,5]}');
+  expect(text).toContain('result_backend_transport_options = {"master_name": "main"}');
+  expect(text).toContain('sentinel_kwargs');
+  expect(text).not.toContain('port-forward');
+});
