@@ -15,8 +15,10 @@ export type Call = {
   readonly body?: Buffer | URLSearchParams;
 };
 
-const direct = new Agent();
-const proxied = new EnvHttpProxyAgent();
+/** Google's Artifact Registry can answer with 21 KB of headers, and Node's default limit is 16 KiB. */
+const maxHeaderSize = 128 * 1024;
+const direct = new Agent({ maxHeaderSize });
+const proxied = new EnvHttpProxyAgent({ maxHeaderSize });
 const dispatcherOf = (url: URL): Dispatcher => (isThisMachine(url.host) ? direct : proxied);
 const PAUSES_MS = [1_000, 4_000];
 

@@ -148,6 +148,12 @@ describe('before a push', () => {
     await expect(checkPush(`${host}/team/a:1`)).rejects.toThrow('Create the repository team/a');
   });
 
+  test("headers of 21 KB, as from Google's Artifact Registry, are accepted", async () => {
+    const headers = { location: '/upload', 'x-session': 'a'.repeat(21_000) };
+    const host = await serve((_ask, answer) => answer.writeHead(202, headers).end());
+    await expect(checkPush(`${host}/a:1`)).resolves.toBeUndefined();
+  });
+
   test('a server that is no registry is reported', async () => {
     const host = await serve((_ask, answer) => answer.end('<html>'));
     await expect(checkPush(`${host}/a:1`)).rejects.toThrow(`${host} does not answer like a registry`);
