@@ -329,8 +329,9 @@ local function firstIn(set)
   return first[1], tonumber(first[2])
 end
 local function runningOf(key)
-  local counts = call('HMGET', running, key, otherSpellingOf(key) or key)
-  return (counts[1] or 0) + (otherSpellingOf(key) and counts[2] or 0)
+  local other = otherSpellingOf(key)
+  local counts = call('HMGET', running, key, other or key)
+  return (counts[1] or 0) + (other and counts[2] or 0), other and counts[2]
 end
 local function lastStartOf(key)
   local starts = call('ZMSCORE', started, key, otherSpellingOf(key) or key)
@@ -351,7 +352,10 @@ local function nextStartOf(key)
   return math.max(lastStartOf(key) + every, nowUs - burstUs)
 end
 local function isHeldBack(key)
-  if freePlacesOf(key) <= 0 then return call('ZADD', full, '0', key) end
+  if freePlacesOf(key) <= 0 then
+    if otherSpellingOf(key) and select(2, runningOf(key)) then return call('ZADD', later, digits(now + CHECK_MS), key) end
+    return call('ZADD', full, '0', key)
+  end
   local startUs = nextStartOf(key)
   return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
 end
@@ -433,10 +437,7 @@ local function checkPlaces(worker, left)
       callLater('HDEL', places, tag)
       callLater('HDEL', taken, attempt)
       if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
-      if most > 0 and call('ZREM', full, key, otherSpellingOf(key) or key) > 0 then
-        seatAgain(key)
-        if otherSpellingOf(key) then seatAgain(otherSpellingOf(key)) end
-      end
+      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
       if name then left(name, book, tag) end
     end
   end

@@ -172,7 +172,8 @@ describe.each([
     expect(idsOf(await claim())).toBe('');
     await setRules({ perKey: { key: 'args[0]', maxInFlight: 1, rateLimit: '1/h' } });
     await finish(held);
-    const next = await claim();
+    let next: readonly Delivery[] = [];
+    await expect.poll(async () => (next = await claim())).toHaveLength(1);
     await finish(next);
     await send([third!]);
     expect([idsOf(next), idsOf(await claim())]).toEqual(['m1', '']);

@@ -31,10 +31,11 @@ local function firstIn(set)
   return first[1], tonumber(first[2])
 end
 
--- Both spellings of a key share its permits and its rate.
+-- Both spellings of a key share its permits and its rate. Also returns whether the other spelling holds a permit.
 local function runningOf(key)
-  local counts = call('HMGET', running, key, otherSpellingOf(key) or key)
-  return (counts[1] or 0) + (otherSpellingOf(key) and counts[2] or 0)
+  local other = otherSpellingOf(key)
+  local counts = call('HMGET', running, key, other or key)
+  return (counts[1] or 0) + (other and counts[2] or 0), other and counts[2]
 end
 
 local function lastStartOf(key)
@@ -64,7 +65,11 @@ end
 
 -- Seats a key that may not begin a task now, and says whether it did.
 local function isHeldBack(key)
-  if freePlacesOf(key) <= 0 then return call('ZADD', full, '0', key) end
+  if freePlacesOf(key) <= 0 then
+    -- A released permit wakes only its own spelling, so the other one polls.
+    if otherSpellingOf(key) and select(2, runningOf(key)) then return call('ZADD', later, digits(now + CHECK_MS), key) end
+    return call('ZADD', full, '0', key)
+  end
   local startUs = nextStartOf(key)
   return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
 end
@@ -168,10 +173,7 @@ local function checkPlaces(worker, left)
       callLater('HDEL', places, tag)
       callLater('HDEL', taken, attempt)
       if call('HINCRBY', running, key, '-1') <= 0 then callLater('HDEL', running, key) end
-      if most > 0 and call('ZREM', full, key, otherSpellingOf(key) or key) > 0 then
-        seatAgain(key)
-        if otherSpellingOf(key) then seatAgain(otherSpellingOf(key)) end
-      end
+      if most > 0 and call('ZREM', full, key) == 1 then seatAgain(key) end
       if name then left(name, book, tag) end
     end
   end
