@@ -1,4 +1,4 @@
-import { uniqueSchema } from '#core/resources/key-rules-of.ts';
+import { uniqueSchema } from '#core/resources/key-fields.ts';
 
 /** How a task is locked against equal calls. `python/arpeggio_launcher/app_locks.py` finds it. */
 export interface TaskLock {

@@ -1,3 +1,5 @@
+import { keyedQueueReasons } from './keyed-queue-reasons.ts';
+
 /**
  * Every reason that a condition can have, with its explanation for users. Scripts compare reasons, so a released reason
  * never changes its meaning. The reference page of the documentation is generated from these sentences.
@@ -110,12 +112,7 @@ export const taskQueueReasons = {
     'The queue can be used, and RabbitMQ has it with other arguments than queueArguments, maxPriority and queueType say. The message names one.',
   TasksLeftBehind:
     'The queue can be used, and tasks wait where it was before its connection or queueName changed. No pool serves them there.',
-  KeyRulesNotKept:
-    'The queue can be used, and has perKey or unique, which only workers of a WorkerPool keep. No pool serves it.',
-  KeyNotFound: 'The queue can be used, and none of its many parked tasks has the key that perKey names.',
-  ParkedWithoutPool:
-    'Tasks are parked in Redis for perKey or unique, and no WorkerPool serves the queue any more. Nobody else finds them there.',
-  SortingFails: 'The operator keeps failing to sort the tasks for perKey or unique, or to return them. See its log.',
+  ...keyedQueueReasons,
   RedisMayEvict:
     'The queue can be used, and a Redis of its connection deletes keys when its memory is full. Set maxmemory-policy to noeviction.',
   KeysEvicted:
@@ -191,7 +188,7 @@ export const workerPoolReadyReasons = {
   WorkerNotOnline:
     'A pod runs, and no worker in it has come online for a minute: the image is not made FROM the Arpeggio worker image, say.',
   WorkersTooOld:
-    'One of its queues has perKey or unique, and its workers are from before 0.4.0, so they take nothing from that queue.',
+    'Its workers take nothing from one of its queues, because they do not support its rules: perKey and unique need 0.4.0, and strictOrder, includeScheduled and alternative key paths need 0.5.0.',
   AnnotationNotAllowed: 'spec.podAnnotations has an annotation that the administrator did not allow.',
   LabelNotAllowed: 'spec.podLabels has a label that the administrator did not allow.',
   SideContainerFailing: 'A sidecar or an init container cannot start or keeps failing; the message names it.',

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { apiVersion } from './api-group.ts';
 import { conditionsSchema, observedGeneration } from './condition.ts';
 import { deadLettersSchema } from './dead-letters.ts';
-import { maxParkedSchema, perKeySchema, rateLimit, uniqueSchema } from './key-rules-of.ts';
+import { keyedStatusFields, maxParkedSchema, perKeySchema, rateLimit, uniqueSchema } from './key-fields.ts';
 import { largeValuesSchema } from './large-values.ts';
 import { count, objectName, timestamp } from './leaf.ts';
 import { queueArgumentsSchema } from './queue-arguments.ts';
@@ -174,19 +174,7 @@ export const taskQueueStatusSchema = z
     waiting: count()
       .exactOptional()
       .describe('Messages in the broker that no worker has taken. Absent while it is not known.'),
-    parked: count()
-      .exactOptional()
-      .describe(
-        'With perKey or unique: how many of the waiting messages are sorted by key in Redis, merged ones included. Absent while it is not known.',
-      ),
-    startable: count()
-      .exactOptional()
-      .describe(
-        'How many of the parked tasks their keys let begin within 10 s. With more than 100 keys it is an estimate.',
-      ),
-    merged: count()
-      .exactOptional()
-      .describe('With unique: how many calls were merged into others since the queue got its rules.'),
+    ...keyedStatusFields,
     held: count()
       .exactOptional()
       .describe(

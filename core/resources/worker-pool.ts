@@ -170,6 +170,13 @@ export const workerPoolNameRule = {
 export const workerPoolStatusSchema = z
   .strictObject({
     observedGeneration: observedGeneration(),
+    keyRulesVersion: z
+      .int()
+      .min(0)
+      .exactOptional()
+      .describe(
+        'Present while its workers are too old for some options of perKey and unique. 0: they are from before 0.4.0 and support none. 1: they are of 0.4.0.',
+      ),
     rolledOutGeneration: z
       .int()
       .min(0)

@@ -73,7 +73,9 @@ function setQueueGauges({ metadata, spec, status = {} }: TaskQueue, nowMs: numbe
 }
 
 function setParkedGauges({ metadata: { namespace, name: queue }, status = {} }: TaskQueue, set: SetGauge): void {
-  const { parked, startable } = status;
+  const { parked, startable, separatedByHeader = [] } = status;
+  for (const { task, calls } of separatedByHeader)
+    set('arpeggio_queue_separated_calls', { namespace, queue, task }, calls);
   if (parked === undefined || startable === undefined) return;
   set('arpeggio_queue_parked', { namespace, queue, state: 'startable' }, startable);
   set('arpeggio_queue_parked', { namespace, queue, state: 'blocked' }, parked - startable);

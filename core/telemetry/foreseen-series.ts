@@ -21,6 +21,7 @@ export function beginSeries({ taskQueues, workerPools }: ClusterObjects, begin: 
     const of = { namespace: metadata.namespace, queue: metadata.name };
     begin('arpeggio_engine_dispatch_total', of);
     if (spec.unique !== undefined) begin('arpeggio_queue_merged_total', of);
+    if ((spec.perKey ?? spec.unique) !== undefined) begin('arpeggio_queue_missing_key_total', of);
     for (const outcome of taskOutcomes) begin('arpeggio_tasks_total', { ...of, outcome });
   }
   for (const namespace of new Set(taskQueues.map(({ metadata }) => metadata.namespace)))

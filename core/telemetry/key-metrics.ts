@@ -10,4 +10,14 @@ export const keyMetrics = {
     labels: ['namespace', 'queue'],
     help: 'Calls that `unique` merged into equal ones.',
   },
+  arpeggio_queue_missing_key_total: {
+    type: 'Counter',
+    labels: ['namespace', 'queue'],
+    help: 'Messages that lacked the `key` of `perKey` or `unique`, so that the rule did not apply to them.',
+  },
+  arpeggio_queue_separated_calls: {
+    type: 'Gauge',
+    labels: ['namespace', 'queue', 'task'],
+    help: 'Equal calls of a unique task that were not merged since its last merge, because a header differed. Present from 20 on; `status.separatedByHeader` names the header.',
+  },
 } as const;

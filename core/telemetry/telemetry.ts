@@ -41,6 +41,8 @@ export interface Telemetry {
   depthsRead(namespace: string, seconds: number): void;
   /** So many calls in a TaskQueue were merged into equal ones. */
   callsMerged(queue: NamespacedName, count: number): void;
+  /** `count` messages in a TaskQueue lacked the key of `perKey` or `unique`. */
+  keysMissing(queue: NamespacedName, count: number): void;
   /** A Workflow ended in this state, `seconds` after its begin. */
   workflowEnded(namespace: string, state: string, seconds: number): void;
   /** Workers of a pool reported what they did since their last report. */
@@ -75,6 +77,7 @@ export const noTelemetry: Telemetry = {
   statusWritten: ignored,
   depthsRead: ignored,
   callsMerged: ignored,
+  keysMissing: ignored,
   workflowEnded: ignored,
   workDone: ignored,
   poolScaled: ignored,

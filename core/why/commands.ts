@@ -24,9 +24,12 @@ export function scaleCommand({ name, namespace }: Named, replicas: number): stri
 }
 
 /** Adds a value to a list of `spec`, and keeps what others have added since. */
-export function appendCommand(plural: string, { name, namespace }: Named, list: string, value: string): string {
-  const patch = JSON.stringify([{ op: 'add', path: `/spec/${list}/-`, value }]);
-  return `kubectl patch ${plural}.arpeggio.dev ${name} -n ${namespace} --type json -p ${shellWord(patch)}`;
+export function appendCommand(plural: string, object: Named, list: string, value: string): string {
+  return jsonPatchCommand(plural, object, [{ op: 'add', path: `/spec/${list}/-`, value }]);
+}
+
+export function jsonPatchCommand(plural: string, { name, namespace }: Named, patch: readonly object[]): string {
+  return `kubectl patch ${plural}.arpeggio.dev ${name} -n ${namespace} --type json -p ${shellWord(JSON.stringify(patch))}`;
 }
 
 export function describeCommand(plural: string, { name, namespace }: Named): string {

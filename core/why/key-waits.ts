@@ -17,13 +17,20 @@ function fitsQueue({ spec: { maxInFlight = Infinity }, status }: QueueSeen): boo
   return (status?.inFlight ?? 0) + (status?.startable ?? 0) <= maxInFlight;
 }
 
-function rulesOf({ metadata, spec: { perKey, unique = [] } }: QueueSeen): Cause | undefined {
-  const limits = [
-    ...(perKey?.maxInFlight === undefined ? [] : [`${counted(perKey.maxInFlight, 'task')} of a key run at once`]),
-    ...(perKey?.rateLimit === undefined ? [] : [`${perKey.rateLimit} of a key begin`]),
+function limitsOf(perKey: QueueSeen['spec']['perKey']): readonly string[] {
+  const { maxInFlight, rateLimit, strictOrder } = perKey ?? {};
+  const order = strictOrder === true ? ', and none overtake a retry' : '';
+  return [
+    ...(maxInFlight === undefined ? [] : [`${counted(maxInFlight, 'task')} of a key run at once${order}`]),
+    ...(rateLimit === undefined ? [] : [`${rateLimit} of a key begin`]),
   ];
+}
+
+function rulesOf({ metadata, spec: { perKey, unique = [] } }: QueueSeen): Cause | undefined {
+  const limits = limitsOf(perKey);
   const debounces = unique.some(({ debounce }) => debounce !== undefined);
-  const equal = `calls wait for an equal task${debounces ? ' or for their debounce' : ''}`;
+  const schedules = unique.some(({ includeScheduled }) => includeScheduled === true);
+  const equal = `calls wait for an equal task${debounces ? ' or for their debounce' : ''}${schedules ? ' or for their eta' : ''}`;
   const command = pluginCommand('keys', metadata);
   if (limits.length > 0) {
     const sentence = `perKey of TaskQueue ${metadata.name} lets ${limits.join(' and ')}`;
@@ -39,7 +46,7 @@ export function holdOf(
   queue: { readonly namespace: string; readonly name: string },
 ): Omit<Cause, 'sentence'> | undefined {
   if (['Turn', 'Outcome', 'Suspended'].includes(reason)) return undefined;
-  if (reason === 'MaxInFlight' || reason === 'RateLimit')
+  if (reason === 'MaxInFlight' || reason === 'RateLimit' || reason === 'StrictOrder')
     return { cause: 'KeyLimit', command: pluginCommand('keys', queue) };
   if (survivor === undefined) return { cause: 'EqualCall' };
   return { cause: 'EqualCall', command: pluginCommand('why', { ...queue, name: shellWord(`task/${survivor}`) }) };

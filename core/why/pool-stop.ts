@@ -1,6 +1,7 @@
 import { defined } from '#core/base/defined.ts';
-import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import type { Condition } from '#core/resources/condition.ts';
+import { keyRulesOf } from '#core/resources/key-rules-of.ts';
+import { keyRulesVersions, requiredKeyRulesVersion } from '#core/resources/key-rules-version.ts';
 import { createQueueCommand, describeCommand, pluginCommand, podsCommand, scaleCommand } from './commands.ts';
 import { rootIn } from './root.ts';
 import { conditionOf, type Cause, type PoolFault, type PoolSeen, type QueueSeen, type Surroundings } from './why.ts';
@@ -13,10 +14,12 @@ export function poolStop(pool: PoolSeen, around: Surroundings, queue: QueueSeen)
 /** Every reason for that. */
 export function poolStops(pool: PoolSeen, around: Surroundings, queue: QueueSeen): readonly Cause[] {
   const broken = faultCauses(pool, around).filter(({ cause }) => cause === 'PoolBroken');
-  return [...chosenStops(pool), ...broken, ...(isKeyed(queue) ? tooOldWorkers(pool) : [])];
+  const isAffected =
+    (pool.status?.keyRulesVersion ?? keyRulesVersions.none) < requiredKeyRulesVersion(keyRulesOf(queue.spec));
+  return [...chosenStops(pool), ...broken, ...(isAffected ? tooOldWorkers(pool) : [])];
 }
 
-/** Their pods run, and they serve the queues without `perKey` and `unique` as before. */
+/** Their pods run, and they serve the queues whose rules they support as before. */
 export function tooOldWorkers(pool: PoolSeen): readonly Cause[] {
   const [{ name }, ready] = [pool.metadata, conditionOf(pool, 'Ready')];
   if (ready?.reason !== 'WorkersTooOld') return [];

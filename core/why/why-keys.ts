@@ -1,9 +1,12 @@
 import { keyText, numberText } from '../queue-contents/waiting/waiting-words.ts';
 import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
-import type { BusyKey } from '../resources/queue-contents/parked.ts';
-import { editCommand } from './commands.ts';
+import type { BusyKey, KeyCycle } from '../resources/queue-contents/parked.ts';
+import { editCommand, jsonPatchCommand } from './commands.ts';
 import { unreadableWayOut } from './key-waits.ts';
 import { conditionOf, tasksWait, type QueueSeen, type Why } from './why.ts';
+
+/** Messages without the key are reported from this number and this share on. Fewer are likely meant to have none. */
+const [MIN_MISSING_KEYS, MIN_MISSING_SHARE] = [20, 0.05];
 
 /** `3 keys`, or `more than 50,000 keys` */
 export function keysText({ keys = 0, hasMoreKeys }: BacklogFields): string {
@@ -25,7 +28,7 @@ export function keyNotes(queue: QueueSeen, backlog: BacklogFields): readonly Why
   const [name, command] = [`TaskQueue ${metadata.name}`, editCommand('taskqueues', metadata)];
   const tasksIn = (wanted: BusyKey['line']): number =>
     busiestKeys.reduce((sum, { line, waiting, running }) => sum + (line === wanted ? waiting + running : 0), 0);
-  const notes: Why[] = [];
+  const notes = (backlog.cycles ?? []).map((cycle) => whyCycle(cycle, metadata));
   if (beyondMaxParked !== undefined) {
     const sentence = `maxParked of ${name} is reached, so ${tasksWait(beyondMaxParked)} in RabbitMQ, where keys take no turns; raise it if Redis has the memory`;
     notes.push({ cause: 'MaxParked', sentence, command });
@@ -38,10 +41,56 @@ export function keyNotes(queue: QueueSeen, backlog: BacklogFields): readonly Why
   return keys === 0 && tasksIn('NoKey') > 0 ? [...notes, ...wrongPath(queue)] : notes;
 }
 
+/** Whether the running task really waits is not visible from outside: one that only sent the other will end normally. */
+export function whyCycle({ rule, running, waiting }: KeyCycle, queue: QueueSeen['metadata']): Why {
+  const block =
+    rule === 'PerKey'
+      ? `needs the permit of their key in TaskQueue ${queue.name}, which ${running} holds`
+      : `is an equal call in TaskQueue ${queue.name}, so it cannot end before ${running}`;
+  const sentence = `possible deadlock: task ${running} runs, and its descendant ${waiting} ${block}. If ${running} waits for that result, neither will end: use a chain or self.replace instead of waiting, or send the subtask to another queue`;
+  return { sentence };
+}
+
 function wrongPath(queue: QueueSeen): readonly Why[] {
   const { metadata, spec } = queue;
-  // With many such tasks, the condition says it already.
-  if (conditionOf(queue, 'Ready')?.reason === 'KeyNotFound') return [];
+  // With many such tasks, the status says it already.
+  if (isKeyNotFound(queue) || missingKeyWarning(queue) !== undefined) return [];
   const sentence = `no task in TaskQueue ${metadata.name} has a key at ${spec.perKey?.key ?? ''}, so no limit of perKey holds; check the path, and whether callers pass that argument by name or by position`;
   return [{ sentence, command: editCommand('taskqueues', metadata) }];
+}
+
+function isKeyNotFound(queue: QueueSeen): boolean {
+  return conditionOf(queue, 'Ready')?.reason === 'KeyNotFound';
+}
+
+/** Undefined unless many messages have bypassed a limit or deduplication because they lacked the key. */
+export function missingKeyWarning(queue: QueueSeen): Why | undefined {
+  const { metadata, spec, status: { missingKey = 0, keyed = missingKey } = {} } = queue;
+  const effects = effectsOfMissingKey(spec);
+  const areMany = missingKey >= Math.max(MIN_MISSING_KEYS, keyed * MIN_MISSING_SHARE);
+  if (!areMany || effects.length === 0 || isKeyNotFound(queue)) return undefined;
+  const counts = `${numberText(missingKey)} of ${numberText(keyed)} messages in TaskQueue ${metadata.name}`;
+  const sentence = `${counts} lacked their key, and so ${effects.join(' or ')}; if callers pass the argument both by name and by position, write alternatives such as kwargs.tenant | args[0]`;
+  return { sentence, command: editCommand('taskqueues', metadata) };
+}
+
+function effectsOfMissingKey({ perKey, unique = [] }: QueueSeen['spec']): readonly string[] {
+  const isLimited = perKey !== undefined && (perKey.maxInFlight ?? perKey.rateLimit) !== undefined;
+  return [
+    ...(isLimited ? [`bypassed the limits of perKey (${perKey.key})`] : []),
+    ...(unique.some(({ key }) => key !== undefined) ? ['were not deduplicated by unique'] : []),
+  ];
+}
+
+/** Adds the first header of `status.separatedByHeader` to `ignoreHeaders`. It fails if the entry has moved meanwhile. */
+export function ignoreHeaderCommand({ metadata, spec: { unique = [] }, status }: QueueSeen): string | undefined {
+  const [separated] = status?.separatedByHeader ?? [];
+  const index = unique.findIndex(({ task }) => task === separated?.task);
+  // A sender chooses the name, and a final `*` would make the rule ignore other headers too.
+  if (separated === undefined || index < 0 || separated.header.includes('*')) return undefined;
+  const ignored = [...(unique[index]?.ignoreHeaders ?? []), separated.header];
+  return jsonPatchCommand('taskqueues', metadata, [
+    { op: 'test', path: `/spec/unique/${index}/task`, value: separated.task },
+    { op: 'add', path: `/spec/unique/${index}/ignoreHeaders`, value: ignored },
+  ]);
 }

@@ -6,6 +6,7 @@ import { describeCommand, doctorCommand } from './commands.ts';
 import { leftBehind, valueStoreTrouble } from './queue-trouble.ts';
 import { connectionRoot, troubleOf } from './root.ts';
 import { together, warningsOf, worstOf } from './together.ts';
+import { ignoreHeaderCommand, missingKeyWarning } from './why-keys.ts';
 import { behind, conditionOf, counted, tasksWait, waitingIn } from './why.ts';
 import type { Cause, CauseName, QueueSeen, Surroundings, Trouble, Why } from './why.ts';
 
@@ -42,7 +43,7 @@ export function queueTroubles(queue: QueueSeen, around: Surroundings = {}): read
     cause === undefined ? [] : [troubleOf(cause, rootOf(cause, queue))],
   );
   const named = [...blocked, ...own, ...heldCanvases(queue)];
-  return [...named, ...shownTrouble(queue, named), ...lostMessages(queue)];
+  return [...named, ...shownTrouble(queue, named), ...lostMessages(queue), ...missingKeys(queue)];
 }
 
 /** What a cause in this queue has in common with those in others. */
@@ -63,6 +64,8 @@ const warnings: ReadonlySet<string | undefined> = new Set<TaskQueueReason>([
   'QueueArgumentsDiffer',
   'KeyRulesNotKept',
   'KeyNotFound',
+  'WorkersIgnoreHeaders',
+  'HeaderPreventsMerging',
 ]);
 const badThoughReady: ReadonlySet<string> = new Set<TaskQueueReason>(['KeysEvicted', 'WorkerPoolStuck']);
 const ofRedis: ReadonlySet<string | undefined> = new Set<TaskQueueReason>(['RedisMayEvict', 'KeysEvicted']);
@@ -71,7 +74,7 @@ const ofRedis: ReadonlySet<string | undefined> = new Set<TaskQueueReason>(['Redi
 function shownTrouble(queue: QueueSeen, named: readonly Trouble[]): readonly Trouble[] {
   const { metadata } = queue;
   const { status, reason = '', message = '' } = conditionOf(queue, 'Ready') ?? {};
-  const why = { sentence: `TaskQueue ${metadata.name}: ${message}`, command: describeCommand('taskqueues', metadata) };
+  const why = { sentence: `TaskQueue ${metadata.name}: ${message}`, command: commandFor(reason, queue) };
   const isNamed = named.some(
     (each) => each.why.sentence === why.sentence || (reason === 'WorkerPoolStuck' && each.why.cause !== undefined),
   );
@@ -81,9 +84,19 @@ function shownTrouble(queue: QueueSeen, named: readonly Trouble[]): readonly Tro
   return [isBad ? trouble : { ...trouble, level: 'Warning' }];
 }
 
+function commandFor(reason: string, queue: QueueSeen): string {
+  const patch = reason === 'HeaderPreventsMerging' ? ignoreHeaderCommand(queue) : undefined;
+  return patch ?? describeCommand('taskqueues', queue.metadata);
+}
+
 function rootShown({ spec }: QueueSeen, reason: string, message: string): string | undefined {
   if (ofRedis.has(reason)) return `memory of ${connectionRoot(spec.connection)}`;
   return /WorkerPool \S+ cannot run .*/s.exec(message)?.[0];
+}
+
+function missingKeys(queue: QueueSeen): readonly Trouble[] {
+  const why = missingKeyWarning(queue);
+  return why === undefined ? [] : [{ ...troubleOf(why), level: 'Warning' }];
 }
 
 function lostMessages(queue: QueueSeen): readonly Trouble[] {

@@ -106,7 +106,10 @@ export interface QueueSeen {
 export interface PoolSeen {
   readonly metadata: Identity;
   readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling'>;
-  readonly status?: Pick<WorkerPoolStatus, 'conditions' | 'replicas' | 'readyReplicas' | 'slots' | 'beat' | 'ahead'>;
+  readonly status?: Pick<
+    WorkerPoolStatus,
+    'conditions' | 'replicas' | 'readyReplicas' | 'slots' | 'beat' | 'ahead' | 'keyRulesVersion'
+  >;
 }
 
 /** Why a pool cannot run all the pods that it asks for. */

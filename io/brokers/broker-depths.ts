@@ -36,12 +36,15 @@ export interface WorkerLease {
   readonly early?: readonly string[];
   /** What the worker has done since it started. Workers of version 0.1.0 do not say it. */
   readonly done?: WorkReport;
-  /** Whether the worker keeps `perKey` and `unique`. Older ones take nothing from a queue with such rules. */
-  readonly knowsKeys?: true;
+  /** One of `keyRulesVersions`. Absent for workers from before 0.4.0. */
+  readonly keyRulesVersion?: number;
 }
 
 /** The lines of a queue with `perKey` or `unique`, as they were last tended. */
-export interface LinesDepth extends Pick<LinesReading, 'parked' | 'unsorted' | 'startable' | 'merged'> {
+export interface LinesDepth extends Pick<
+  LinesReading,
+  'parked' | 'unsorted' | 'startable' | 'merged' | 'keyed' | 'missingKey' | 'separatedByHeader'
+> {
   /** How many keys have messages, and all their places taken. */
   readonly fullKeys: number;
   /** Whether merged messages have their outcome, and wait for a worker to end them. `startable` counts them as one. */

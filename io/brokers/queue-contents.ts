@@ -1,5 +1,6 @@
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import type { KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
+import type { KeyCycle } from '#core/resources/queue-contents/parked.ts';
 import type { SearchOrder, SearchPlace, WaitingSearch } from './waiting-search.ts';
 
 /** What lies in one queue, for people who look at it or clear it. Methods throw `BrokerUnavailable` and nothing else. */
@@ -54,6 +55,8 @@ export interface ParkedMessages {
   count(): Promise<ParkedCount | undefined>;
   /** Reads in portions, and not beyond some 50,000 keys. */
   keys(): Promise<KeyCounts>;
+  /** A few running tasks that block their own descendants. The search is bounded, and may miss some. */
+  cycles(): Promise<readonly KeyCycle[]>;
 }
 
 export interface ParkedCount {

@@ -162,6 +162,10 @@ export class PrometheusMetrics implements Telemetry {
     this.#count('arpeggio_queue_merged_total', { namespace, queue }, count);
   }
 
+  keysMissing({ namespace, name: queue }: NamespacedName, count: number): void {
+    this.#count('arpeggio_queue_missing_key_total', { namespace, queue }, count);
+  }
+
   workflowEnded(namespace: string, state: string, seconds: number): void {
     const labels = { namespace, outcome: state.toLowerCase() };
     this.begin('arpeggio_workflow_duration_seconds', labels);

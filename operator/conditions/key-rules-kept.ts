@@ -1,9 +1,16 @@
+// What the condition `Ready` of a TaskQueue says when `perKey` or `unique` does not work as its author expects.
+import { cutText } from '#core/base/cut-text.ts';
+import { plainLine } from '#core/base/plain-text.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import type { KeyedSpec } from '#core/resources/key-rules-of.ts';
+import { keyRulesOf, type KeyedSpec } from '#core/resources/key-rules-of.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
+import type { TaskQueueStatus } from '#core/resources/task-queue.ts';
+import { needsCurrentWorkers } from '#core/traffic/key-rules.ts';
 
 /** So many messages without the key are hardly an exception. */
 const MANY_KEYLESS = 20;
+/** A header is reported once it has kept this many equal calls in a row from merging. */
+const MIN_SEPARATED_CALLS = 20;
 
 export interface KeyRulesTrouble {
   readonly reason: TaskQueueReason;
@@ -34,8 +41,51 @@ export function findKeyRulesTrouble(
 
 function keyNotFound(perKey: KeyedSpec['perKey']): KeyRulesTrouble | undefined {
   if (perKey === undefined) return undefined;
-  const message = `no parked task has ${perKey.key} where it can be read, so they all count as one key: correct perKey.key. An argument that is passed by its place is args[0], and pickled tasks need a key in a header`;
+  const message = `no parked task has ${perKey.key} where it can be read, so they all count as one key: correct perKey.key. A positional argument is args[0], kwargs.tenant | args[0] covers both ways to pass it, and pickled tasks need a key in a header`;
   return { reason: 'KeyNotFound', message };
+}
+
+interface HeaderFacts {
+  readonly separatedByHeader?: Readonly<Record<string, { readonly header: string; readonly calls: number }>>;
+}
+
+/** The unique tasks whose equal calls keep staying separate because of a header. */
+export function separatedTasks(
+  unique: NonNullable<KeyedSpec['unique']>,
+  lines: HeaderFacts | undefined,
+): NonNullable<TaskQueueStatus['separatedByHeader']> {
+  return unique.flatMap(({ task }) => {
+    const { header = '', calls = 0 } = lines?.separatedByHeader?.[task] ?? {};
+    // Senders choose the names of headers.
+    return calls < MIN_SEPARATED_CALLS ? [] : [{ task, header: cutText(plainLine(header), 250), calls }];
+  });
+}
+
+/** How headers make `unique` merge too much or too little. `outdatedPool` has workers of 0.4.0. */
+export function findHeaderWarnings(
+  spec: KeyedSpec,
+  lines: HeaderFacts | undefined,
+  outdatedPool: string | undefined,
+): readonly KeyRulesTrouble[] {
+  const warnings: KeyRulesTrouble[] = [];
+  if (outdatedPool !== undefined && dependsOnHeaders(spec)) {
+    const message = `WorkerPool ${outdatedPool} has workers of 0.4.0, which merge equal calls even if their headers differ, so a caller may get another tenant's result: build its image again FROM the worker image of 0.5.0 or later. Pods of a Celery pool are replaced automatically`;
+    warnings.push({ reason: 'WorkersIgnoreHeaders', message });
+  }
+  const [first, ...others] = separatedTasks(spec.unique ?? [], lines);
+  if (first !== undefined) {
+    const more = others.length === 0 ? '' : ' (status.separatedByHeader lists more tasks)';
+    const message = `equal calls of ${first.task} are not merged, because their header ${first.header} differs${more}. If that header does not affect the result, add it to ignoreHeaders. If it identifies a tenant or user, do not: use it as perKey.key, which ends this warning`;
+    warnings.push({ reason: 'HeaderPreventsMerging', message });
+  }
+  return warnings;
+}
+
+/** Workers of 0.4.0 take nothing from a queue with later options, and their pool reports that. */
+function dependsOnHeaders(spec: KeyedSpec): boolean {
+  const rules = keyRulesOf(spec);
+  if (rules === undefined || needsCurrentWorkers(rules)) return false;
+  return Object.values(rules.unique).some(({ ignoreHeaders = [] }) => !ignoreHeaders.includes('*'));
 }
 
 const withoutPool: KeyRulesTrouble = {

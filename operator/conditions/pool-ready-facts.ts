@@ -21,6 +21,8 @@ export interface PoolReadyFacts {
   readonly podsRefused?: string;
   /** The wire name of a queue whose rules by key its workers do not know. */
   readonly tooOldFor?: string;
+  /** The version of the key rules that its workers support. Absent if it is the current one. */
+  readonly keyRulesVersion?: number;
   readonly pods: readonly PodFacts[];
   readonly replicas: number;
   readonly readyReplicas: number;

@@ -1,4 +1,5 @@
 import { cutText } from '#core/base/cut-text.ts';
+import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
 import { lastWords } from '#core/why/last-words.ts';
 import { counted } from '#core/why/why.ts';
@@ -122,13 +123,17 @@ function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
   return { reason: 'ContainerCrashing', message };
 }
 
-function workersAreTooOld({ tooOldFor, runtime, image }: PoolReadyFacts): PoolProblem | undefined {
+function workersAreTooOld({ tooOldFor, keyRulesVersion, runtime, image }: PoolReadyFacts): PoolProblem | undefined {
   if (tooOldFor === undefined) return undefined;
   const wayOut =
     runtime === 'Celery'
       ? 'Its pods are being replaced by ones with the new launcher, and finish their tasks first'
-      : `Build ${image} again FROM the worker image of 0.4.0 or later, or remove the rules`;
-  const message = `the queue ${tooOldFor} has perKey or unique, and the workers are from before 0.4.0, so they take nothing from it. ${wayOut}`;
+      : `Build ${image} again FROM the worker image of 0.5.0 or later, or remove those fields from the TaskQueue`;
+  const mismatch =
+    keyRulesVersion === keyRulesVersions.first
+      ? 'has strictOrder, includeScheduled or alternative key paths, and the workers are of 0.4.0'
+      : 'has perKey or unique, and the workers are from before 0.4.0';
+  const message = `the queue ${tooOldFor} ${mismatch}, so they take nothing from it. ${wayOut}`;
   return { reason: 'WorkersTooOld', message };
 }
 

@@ -1,7 +1,7 @@
 import { answerUnknownTasks } from './answer-unknown-tasks.ts';
 import { checkValueStore } from './check-value-store.ts';
 import { copyPastRuns } from './copy-past-runs.ts';
-import { countMergedCalls } from './count-merged-calls.ts';
+import { countKeyedMessages } from './count-keyed-messages.ts';
 import { deleteStaleValues } from './delete-stale-values.ts';
 import { dropOldDeadLetters } from './drop-old-dead-letters.ts';
 import { findSilentWorkers } from './find-silent-workers.ts';
@@ -34,7 +34,7 @@ export const jobs = {
   readdressStalled,
   releaseDueMessages,
   tendLines,
-  countMergedCalls,
+  countKeyedMessages,
   readQueueFacts,
   checkValueStore,
   deleteStaleValues,

@@ -1,18 +1,38 @@
+// Finds out which version of the key rules (`perKey`, `unique`) the workers of a pool support.
+import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { conditionOf } from '#core/why/why.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import type { Pod } from './observed-objects.ts';
 import { isLivePod } from './pod-facts.ts';
 
+/** The version that the newest workers of a pool support. */
+export function keyRulesVersionOf(pool: WorkerPool, pods: readonly Pod[], leases: readonly WorkerLease[]): number {
+  const reported = reportedVersions(pods.filter(isLivePod), leases);
+  return reported.length > 0 ? Math.max(...reported) : rememberedVersion(pool);
+}
+
+/** Whether a pool has a worker of 0.4.0, even one that is terminating, or will start one. */
+export function hasFirstVersionWorker(pool: WorkerPool, pods: readonly Pod[], leases: readonly WorkerLease[]): boolean {
+  return [...reportedVersions(pods, leases), keyRulesVersionOf(pool, pods, leases)].includes(keyRulesVersions.first);
+}
+
+function reportedVersions(pods: readonly Pod[], leases: readonly WorkerLease[]): readonly number[] {
+  const uids = new Set(pods.map(({ metadata }) => metadata.uid));
+  return leases
+    .filter(({ podUid }) => uids.has(podUid))
+    .map(({ keyRulesVersion = keyRulesVersions.none }) => keyRulesVersion);
+}
+
 /**
- * Whether the workers of a pool know no rules by key. While none of them runs, what the status says of the pool's own
- * image holds: otherwise each new task would start all its pods. New Celery pods always get this operator's launcher.
+ * While no worker runs, the status remembers what the pool's own image supports: otherwise each new task would start all
+ * its pods. New Celery pods always get this operator's launcher.
  */
-export function hasTooOldWorkers(pool: WorkerPool, pods: readonly Pod[], leases: readonly WorkerLease[]): boolean {
-  const uids = new Set(pods.filter(isLivePod).map(({ metadata }) => metadata.uid));
-  const own = leases.filter(({ podUid }) => uids.has(podUid));
-  if (own.length > 0) return own.every(({ knowsKeys }) => knowsKeys !== true);
+function rememberedVersion(pool: WorkerPool): number {
   const { metadata, spec, status } = pool;
-  if (spec.runtime === 'Celery' || spec.image === undefined) return false;
-  return status?.observedGeneration === metadata.generation && conditionOf(pool, 'Ready')?.reason === 'WorkersTooOld';
+  const hasOwnWorker = spec.runtime !== 'Celery' && spec.image !== undefined;
+  if (!hasOwnWorker || status?.observedGeneration !== metadata.generation) return keyRulesVersions.current;
+  // An operator of 0.4.0 wrote only the reason.
+  const wasTooOld = conditionOf(pool, 'Ready')?.reason === 'WorkersTooOld';
+  return status.keyRulesVersion ?? (wasTooOld ? keyRulesVersions.none : keyRulesVersions.current);
 }

@@ -34,6 +34,7 @@ import { tellingHeaders } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
 import { causeTimes, unknownCause } from '#core/deaths/death-cause.ts';
 import { CAUSE_FIELD } from '#io/brokers/redis/death-causes.ts';
 import { REPORTED } from '#io/brokers/redis/celery-books.ts';
+import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
 import { scheduleScript } from '#io/brokers/redis/schedule-script.ts';
 import { logKeys } from '#io/logs/kept-logs.ts';
@@ -87,6 +88,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   },
   Limits: {
     LEASE_MS,
+    KEY_RULES_VERSION: keyRulesVersions.current,
     MOST_DEATHS,
     KEPT_STARTS,
     CAUSE_WAIT_MS: causeTimes.waitMs,

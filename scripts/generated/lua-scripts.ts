@@ -40,6 +40,7 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   purgeParked: 'io/brokers/key-lines/purge-parked.lua',
   countParked: 'io/brokers/key-lines/count-parked.lua',
   countKeys: 'io/brokers/key-lines/count-keys.lua',
+  findCycles: 'io/brokers/key-lines/find-cycles.lua',
   scheduleFunctions: 'io/brokers/redis/schedule-functions.lua',
   tendLines: 'io/brokers/key-lines/tend-lines.lua',
   linesById: 'io/brokers/key-lines/by-id.lua',

@@ -208,3 +208,60 @@ describe('the counts', () => {
     expect(first.keys).toContainEqual({ key: '=loud', waiting: 300, running: 0, merged: 0 });
   });
 });
+
+describe('a cycle', () => {
+  test.each([
+    { rule: 'PerKey', rules: { perKey: { key, maxInFlight: 1, strictOrder: true } } },
+    { rule: 'Unique', rules: { unique: [{ task: 'work' }] } },
+  ])('is found among calls that run one after the other by $rule', async ({ rule, rules }) => {
+    const { send, tend, worker, parked } = await lab(rules);
+    await send([ofTenant('a1', { schema: 'north' })]);
+    await (await worker()).claim(1);
+    await send([ofTenant('a2', { schema: 'south' }), ofTenant('a3', { parent_id: 'a1' })]);
+    await tend();
+    expect(await parked.cycles()).toEqual([{ rule, running: 'a1', waiting: 'a3' }]);
+  });
+
+  test.each([
+    {
+      why: 'is found behind other tasks of the key',
+      maxInFlight: 1,
+      sent: { a3: { parent_id: 'a1' } },
+      cycle: 'a1 a3',
+    },
+    { why: 'is found by the root', maxInFlight: 1, sent: { a3: { parent_id: 'x', root_id: 'a1' } }, cycle: 'a1 a3' },
+    { why: 'needs a descendant', maxInFlight: 1, sent: { a3: { parent_id: 'a2', root_id: 'a3' } } },
+    { why: 'needs the same key', maxInFlight: 1, sent: { b1: { parent_id: 'a1' } } },
+    { why: 'needs every permit', maxInFlight: 2, sent: { a3: { parent_id: 'a1' } } },
+    {
+      why: 'may hold several permits',
+      maxInFlight: 2,
+      sent: { a3: { parent_id: 'a1' }, a4: { parent_id: 'a2' } },
+      cycle: /a1 a3|a2 a4/,
+    },
+  ])('$why', async ({ maxInFlight, sent, cycle }) => {
+    const { send, tend, worker, parked } = await lab({ perKey: { key, maxInFlight } });
+    await send(tenants('a1 a2'));
+    expect(await (await worker()).claim(2)).toHaveLength(maxInFlight);
+    await send(Object.entries(sent).map(([id, headers]) => ofTenant(id, headers as object)));
+    await tend();
+    const found = (await parked.cycles()).map(({ rule, running, waiting }) => `${rule} ${running} ${waiting}`);
+    expect(found).toEqual(cycle === undefined ? [] : [expect.stringMatching(cycle)]);
+  });
+
+  test.each([{ parent_id: 'one' }, { root_id: 'one' }])(
+    'is an equal call with %j, until its ancestor ends',
+    async (headers) => {
+      const { send, tend, worker, parked } = await lab({ unique: [{ task: 'work' }] });
+      await send([call('one')]);
+      const one = await worker();
+      const held = await one.claim(1);
+      await send([call('stranger'), call('child', '[]', '{}', headers)]);
+      await tend();
+      expect(await parked.cycles()).toEqual([{ rule: 'Unique', running: 'one', waiting: 'child' }]);
+      await one.end(held);
+      await one.claim(1);
+      expect(await parked.cycles()).toEqual([]);
+    },
+  );
+});

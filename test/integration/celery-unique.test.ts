@@ -150,7 +150,10 @@ describe.each(kinds)('keys and unique tasks on $name', (kind) => {
     });
     await until(async () => expect((await client.lrange(keys.dead('celery'), 0, -1)).join()).toContain('NoStock'));
     expect((await client.lrange(keys.dead('celery'), 0, -1)).join()).not.toContain('failure-merged');
-    expect(JSON.parse((await client.get(keys.lease('pod-a.1'))) ?? '')).toMatchObject({ knowsKeys: true });
+    expect(JSON.parse((await client.get(keys.lease('pod-a.1'))) ?? '')).toMatchObject({
+      knowsKeys: true,
+      keyRulesVersion: 2,
+    });
   });
 
   test('a step with a large result shares it with a step of another Workflow, and with a plain call', async () => {

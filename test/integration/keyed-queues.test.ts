@@ -1,6 +1,9 @@
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { ResourceKind } from '#core/resources/api-group.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import { partsOf } from '#core/why/together.ts';
+import { whyQueue } from '#core/why/why-queue.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { call } from '../conformance/key-lines-lab.ts';
@@ -58,6 +61,13 @@ async function openQueue(name: string, spec: object, pool: object = { replicas: 
   await lab.space.create('TaskQueue', name, spec);
   await lab.space.create('WorkerPool', name, { queues: [name], image: 'none', concurrency: 1, ...pool });
   await untilQueue(name, { parked: 0 });
+}
+
+async function podUidOf(pool: string): Promise<string> {
+  const { items } = (await lab.cluster.api.expect('GET', `/api/v1/namespaces/${namespace}/pods`)) as {
+    items: { metadata: { name: string; uid: string } }[];
+  };
+  return items.find(({ metadata }) => metadata.name.startsWith(`${pool}-`))?.metadata.uid ?? '';
 }
 
 const step = (queue: string, key: string, gate: string) => ({ task: 'gate', args: [key, gate], queue });
@@ -187,6 +197,51 @@ describe.concurrent('a queue with rules by key', () => {
     await untilQueue(name, { parked: 0, movedFrom: [{ queueName: name, waiting: 250 }] });
   });
 
+  test('names a header that prevents merging, never its value, and counts the messages without their key', async () => {
+    await openQueue('headers', { ...mutex, unique: [{ task: 'other' }, { task: 'work', ignoreHeaders: ['locale'] }] });
+    const calls = Array.from({ length: 30 }, (_, at) => call(`h-${at}`, '["a"]', '{}', { sent_at: `secret-${at}` }));
+    const keyless = Array.from({ length: 25 }, (_, at) => call(`k-${at}`, '[]', '{}', { task: 'keyless' }));
+    await redis.lpush('headers', ...calls, ...keyless);
+    await untilReason('TaskQueue', 'headers', 'HeaderPreventsMerging');
+    await untilQueue('headers', {
+      missingKey: 25,
+      keyed: 55,
+      separatedByHeader: [{ task: 'work', header: 'sent_at' }],
+    });
+    const queue = (await readObject(lab.cluster.api, 'TaskQueue', namespace, 'headers')) as unknown as TaskQueue;
+    expect(JSON.stringify(queue)).not.toContain('secret');
+    const answers = partsOf(whyQueue(queue));
+    expect(answers.map(({ sentence }) => sentence).join()).toContain('25 of 55 messages');
+    const command = answers.find(({ sentence }) => sentence.includes('header sent_at differs'))?.command ?? '';
+    const patch: unknown = JSON.parse(/ -p '(.*)'$/.exec(command)?.[1] ?? '');
+    await lab.cluster.api.call(
+      'PATCH',
+      objectPath('TaskQueue', namespace, 'headers'),
+      patch,
+      'application/json-patch+json',
+    );
+    await untilQueue('headers', {
+      merged: 29,
+      conditions: expect.arrayContaining([expect.objectContaining({ reason: 'Ready' })]) as unknown,
+    });
+  });
+
+  test('warns of workers of 0.4.0, and says that they are too old once the queue has a later option', async () => {
+    await openQueue('first', { unique: [{ task: 'work' }] }, { replicas: 1 });
+    await soon(async () => expect(await podUidOf('first')).not.toBe(''));
+    const released = unpackProgram('64288eb2', 'worker');
+    const old = await lab.startWorker({ queues: 'first', podUid: await podUidOf('first'), main: released.main });
+    try {
+      await untilReason('TaskQueue', 'first', 'WorkersIgnoreHeaders');
+      await patchQueue('first', { unique: [{ task: 'work', includeScheduled: true }] });
+      expect((await untilReason('WorkerPool', 'first', 'WorkersTooOld')).message).toContain('workers are of 0.4.0');
+      await untilReason('TaskQueue', 'first', 'Ready');
+    } finally {
+      await old.stop('SIGKILL');
+      released.remove();
+    }
+  });
+
   test('is not ready while its messages cannot be sorted', async () => {
     await openQueue('faulty', mutex);
     await redis.set('arp:lines:faulty$workers', 'no sorted set');
@@ -197,15 +252,9 @@ describe.concurrent('a queue with rules by key', () => {
 
   test('says that a pool has too old workers, and starts no further pods for them', async () => {
     await openQueue('old', mutex, { autoscaling: { minReplicas: 1, maxReplicas: 4 } });
-    const podUid = async (): Promise<string> => {
-      const { items } = (await lab.cluster.api.expect('GET', `/api/v1/namespaces/${namespace}/pods`)) as {
-        items: { metadata: { name: string; uid: string } }[];
-      };
-      return items.find(({ metadata }) => metadata.name.startsWith('old-'))?.metadata.uid ?? '';
-    };
-    await soon(async () => expect(await podUid()).not.toBe(''));
+    await soon(async () => expect(await podUidOf('old')).not.toBe(''));
     const released = unpackProgram('776d909e', 'worker');
-    const old = await lab.startWorker({ queues: 'old', podUid: await podUid(), main: released.main });
+    const old = await lab.startWorker({ queues: 'old', podUid: await podUidOf('old'), main: released.main });
     try {
       const ready = await untilReason('WorkerPool', 'old', 'WorkersTooOld');
       expect(ready).toMatchObject({ status: 'False', message: expect.stringContaining('Build none again') as string });

@@ -4,8 +4,9 @@ import { namesText, numberText, parkedText, placeText } from '#core/queue-conten
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { holdOf, wayOutFor } from '#core/why/key-waits.ts';
+import { queuesByName } from '#core/why/look-up.ts';
 import { together } from '#core/why/together.ts';
-import { busiestText, keyNotes } from '#core/why/why-keys.ts';
+import { busiestText, keyNotes, whyCycle } from '#core/why/why-keys.ts';
 import { whereElse, whyAttempt, whyResult } from '#core/why/why-unqueued-task.ts';
 import { whyWaitingTask } from '#core/why/why-waiting-task.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
@@ -37,17 +38,29 @@ export async function whyIfTask(call: Call, id: string, around: Surroundings): P
 /** A sentence if it is not found. */
 async function lookUpTask(call: Call, id: string, around: Surroundings): Promise<Why | string> {
   const waiting = await findWaiting(call, id);
-  if (typeof waiting === 'object') return whyWaitingTask(waiting, around, call.cluster.namespace);
   const { client, namespace } = call.cluster;
+  if (typeof waiting === 'object')
+    return together([whyWaitingTask(waiting, around, namespace), ...(await cyclesOf(call, id, waiting.queue, around))]);
   const read = readObject<TaskAttempt & KubeObject>(client, taskViews.list.resource, { namespace, name: id });
   const attempt = await read.catch((error: unknown) => {
     if (!isKubeError(error)) throw error;
     return `its attempts cannot be read: ${failureText(error) ?? error.message}`;
   });
-  if (typeof attempt === 'object') return whyAttempt(attempt, namespace);
+  if (typeof attempt === 'object')
+    return together([whyAttempt(attempt, namespace), ...(await cyclesOf(call, id, attempt.queue, around))]);
   if (attempt !== undefined) return waiting ?? attempt;
   const result = await readResult(call, id);
   return result === undefined ? (waiting ?? whereElse) : whyResult(id, result);
+}
+
+/** The possible deadlocks in which a task takes part. */
+async function cyclesOf(call: Call, id: string, queueName: string, around: Surroundings): Promise<readonly Why[]> {
+  const [queue] = queuesByName(around.queues ?? [], [queueName]);
+  if (queue === undefined || !isKeyed(queue)) return [];
+  const { cycles = [] } = (await readKeys(call, queue.metadata).catch(unlessRefused)) ?? {};
+  return cycles
+    .filter(({ running, waiting }) => id === running || id === waiting)
+    .map((cycle) => whyCycle(cycle, queue.metadata));
 }
 
 /** Why a run waits, and where its first queued step does, for those who may see waiting tasks. */

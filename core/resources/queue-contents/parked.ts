@@ -54,6 +54,18 @@ const busyKeySchema = z
 
 export type BusyKey = z.output<typeof busyKeySchema>;
 
+const cycleSchema = z
+  .strictObject({
+    rule: z
+      .enum(['PerKey', 'Unique'])
+      .describe('PerKey: the running task holds a permit that the waiting one needs. Unique: they are equal calls.'),
+    running: z.string().describe('The id of the running task.'),
+    waiting: z.string().describe('The id of the waiting task, whose parent or root is the running one.'),
+  })
+  .describe('A running task, and a descendant that cannot end before it.');
+
+export type KeyCycle = z.output<typeof cycleSchema>;
+
 /** What a backlog says of a queue with `perKey` or `unique`. */
 export const keyedFields = {
   parked: count()
@@ -67,6 +79,12 @@ export const keyedFields = {
     .describe('How many keys have waiting or running tasks. Absent without perKey, and in lists of backlogs.')
     .exactOptional(),
   hasMoreKeys: z.literal(true).describe('Present if there are too many keys to count them all.').exactOptional(),
+  cycles: z
+    .array(cycleSchema)
+    .describe(
+      'Up to five running tasks that block a task which they have sent. If one waits for that task, it is a deadlock. Absent if none is found, and in lists of backlogs.',
+    )
+    .exactOptional(),
   busiestKeys: z
     .array(busyKeySchema)
     .describe('The 20 keys with the most tasks, and in any case the tasks without a key and the unreadable ones.')

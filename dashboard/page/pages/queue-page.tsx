@@ -38,6 +38,7 @@ export function QueuePage({ place }: { readonly place: PlaceOf<'queue'> }) {
         </Notice>
       </section>
     );
+  const missingKey = row.seen.status?.missingKey;
   return (
     <section className="page" aria-labelledby="title">
       <ObjectHead {...row} list="Queues" listHref={addressOf('queues', {})} {...queueStanding(row, { queues, pools })}>
@@ -50,6 +51,7 @@ export function QueuePage({ place }: { readonly place: PlaceOf<'queue'> }) {
           ['At work', countWords(row.inFlight)],
           ['For later', countWords(row.scheduled)],
           ...(row.seen.spec.unique === undefined ? [] : [['Merged', countWords(row.seen.status?.merged)] as const]),
+          ...(missingKey === undefined ? [] : [['Without key', countWords(missingKey)] as const]),
           ['In', rateWords(row.inPerSecond)],
           ['Out', rateWords(row.outPerSecond)],
           ['Workers', countWords(row.workers)],

@@ -24,14 +24,14 @@ export function poolRow(pool: WorkerPool): PoolRow {
 
 function seenOf({ metadata, spec, status = {} }: WorkerPool): PoolSeen {
   const { queues, paused, autoscaling } = spec;
-  const { conditions, replicas, readyReplicas, slots, ahead } = status;
+  const { conditions, replicas, readyReplicas, slots, ahead, keyRulesVersion } = status;
   // The other entries change with each run, and no list shows them.
   const failed = failedEntries(status.beat);
   const beat = failed.length === 0 ? undefined : { entryCount: failed.length, entries: [...failed] };
   return {
     metadata: identityOf(metadata),
     spec: { queues, ...defined({ paused, autoscaling, replicas: spec.replicas }) },
-    status: defined({ conditions, replicas, readyReplicas, slots, beat, ahead }),
+    status: defined({ conditions, replicas, readyReplicas, slots, beat, ahead, keyRulesVersion }),
   };
 }
 

@@ -1,13 +1,14 @@
 import type { Redis } from 'ioredis';
 import type { KeyCount, KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
+import type { KeyCycle } from '#core/resources/queue-contents/parked.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { countKeysLua, countParkedLua, purgeParkedLua } from '../lua-scripts.ts';
+import { countKeysLua, countParkedLua, findCyclesLua, purgeParkedLua } from '../lua-scripts.ts';
 import type { ParkedCount, ParkedMessages } from '../queue-contents.ts';
 import { answered } from '../redis/answered.ts';
 
 const [countParked, countKeys] = [redisScript(countParkedLua), redisScript(countKeysLua)];
-const purgeParked = redisScript(purgeParkedLua);
+const [findCycles, purgeParked] = [redisScript(findCyclesLua), redisScript(purgeParkedLua)];
 
 /** One call reads about a hundred keys of each kind, and pages ask again and again. */
 const MOST_CALLS = 500;
@@ -52,6 +53,15 @@ export class ParkedContents implements ParkedMessages {
       keys.set(key, { ...before, waiting: before.waiting + outside + merged, merged: before.merged + merged });
     }
     return { keys: [...keys.values()].filter(({ waiting, running }) => waiting + running > 0), isWhole };
+  }
+
+  async cycles(): Promise<readonly KeyCycle[]> {
+    const found = (await answered(findCycles.run(this.#client, [], this.#place))) as [
+      KeyCycle['rule'],
+      string,
+      string,
+    ][];
+    return found.map(([rule, running, waiting]) => ({ rule, running, waiting }));
   }
 
   /** Removes those that are parked now. */

@@ -44,6 +44,7 @@ export function contentsOnRabbit(
     },
     parked: {
       keys: () => parked.keys(),
+      cycles: () => parked.cycles(),
       // What is in the lists of Redis is on its way into the lines, or back to RabbitMQ.
       count: async () => {
         const [count, inRedis] = [await parked.count(), await countInRedis()];

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
@@ -44,7 +45,7 @@ export class RedisLease {
     const gone: string[] = [];
     for (let start = 0; start === 0 || start < tags.length; start += TAGS_A_CALL) {
       const args = [
-        JSON.stringify({ ...text, canRest: true, knowsKeys: true }),
+        JSON.stringify({ ...text, canRest: true, knowsKeys: true, keyRulesVersion: keyRulesVersions.current }),
         LEASE_MS,
         number,
         ...tags.slice(start, start + TAGS_A_CALL),

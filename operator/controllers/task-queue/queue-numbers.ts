@@ -2,6 +2,7 @@ import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue.ts';
 import { rateText } from '#core/traffic/queue-flow.ts';
 import { secondsTime } from '../../conditions/condition-list.ts';
+import { separatedTasks } from '../../conditions/key-rules-kept.ts';
 import { type DepthReading, inFlightOf } from '../../depths/depth-reading.ts';
 import type { ShownFlow } from '../../depths/queue-flows.ts';
 import type { CanvasHold } from '../../observed/canvas-holds.ts';
@@ -39,8 +40,16 @@ export function numbersOf({ spec }: TaskQueue, queueName: string, seen: QueueSee
 }
 
 function linesIn({ lines }: DepthReading, queueName: string, { unique = [] }: TaskQueue['spec']): Counted {
-  const { parked, startable, merged } = lines?.get(queueName) ?? {};
-  return defined({ parked, startable, merged: unique.length > 0 ? merged : undefined });
+  const depth = lines?.get(queueName);
+  if (depth === undefined) return {};
+  const { parked, startable, merged, keyed, missingKey = 0 } = depth;
+  const separated = separatedTasks(unique, depth);
+  return {
+    ...defined({ parked, startable, merged: unique.length > 0 ? merged : undefined }),
+    // `keyed` grows with every message, which alone is not worth a write.
+    ...(missingKey > 0 ? defined({ missingKey, keyed }) : {}),
+    ...(separated.length > 0 ? { separatedByHeader: separated } : {}),
+  };
 }
 
 /** Canvases that RabbitMQ has handed to the operator still wait. */

@@ -6,7 +6,7 @@ import { wholeSentence } from '#core/why/together.ts';
 import { conditionOf } from '#core/why/why.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { buildConditions, secondsTime } from '../../conditions/condition-list.ts';
-import { findKeyRulesTrouble } from '../../conditions/key-rules-kept.ts';
+import { findHeaderWarnings, findKeyRulesTrouble } from '../../conditions/key-rules-kept.ts';
 import { judgeTakesCanvases } from '../../conditions/takes-canvases.ts';
 import { judgeTaskQueueReady, type TaskQueueFacts } from '../../conditions/task-queue-ready.ts';
 import { type ConnectionFailure, type ConnectionState, failureOf } from '../../connections/connection-state.ts';
@@ -18,6 +18,7 @@ import { isLive, isOlder, queuesOnWire, routedQueueOf, wireNameOf } from '../../
 import { poolsNaming } from '../../observed/serving-pools.ts';
 import { servingWorkers } from '../../observed/serving-workers.ts';
 import { causeOfStall } from '../../observed/stall-cause.ts';
+import { hasFirstVersionWorker } from '../../observed/too-old-workers.ts';
 import { isServedByPool } from '../../observed/unserved-queues.ts';
 import { countAgainMs, findFormerPlaces, type FormerPlace } from './former-places.ts';
 import { compareAgainMs, PreparedQueues } from './prepared-queues.ts';
@@ -96,7 +97,7 @@ function statusOf(
     ...factsOf(queue, state, deps),
     ...(stored === undefined || stored === 'Stored' ? {} : { connectionState: stored }),
     ...defined({ difference }),
-    warnings: warningsOf(state, movedFrom),
+    warnings: [...warningsOf(state, movedFrom), ...headerWarningsOf(queue, deps)],
   });
   const queueName = wireNameOf(queue);
   const judgedAt = { generation, now: secondsTime(nowMs()) };
@@ -155,6 +156,16 @@ function warningsOf(state: ConnectionState, movedFrom: readonly FormerPlace[]): 
     ...left.map((message) => ({ reason: 'TasksLeftBehind', message }) as const),
     ...(state.state === 'Ready' && state.warning !== undefined ? [state.warning] : []),
   ];
+}
+
+function headerWarningsOf(queue: TaskQueue, { depths, reflectors }: ControllerDeps): readonly ConnectionFailure[] {
+  const { metadata, spec } = queue;
+  if (spec.unique === undefined) return [];
+  const { lines, leases = [] } = depths.get({ namespace: metadata.namespace, name: spec.connection }) ?? {};
+  const outdated = poolsNaming(reflectors, metadata.namespace, [metadata.name]).find((pool) =>
+    hasFirstVersionWorker(pool, reflectors.pods.group(keyOf(pool)), leases),
+  );
+  return findHeaderWarnings(spec, lines?.get(wireNameOf(queue)), outdated?.metadata.name);
 }
 
 /** What the broker last told about the queue. */

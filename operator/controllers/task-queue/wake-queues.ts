@@ -41,10 +41,15 @@ export function wakeQueues(
         enqueueOnWire(deps, running, { ref, queues: new Set([queueName]) });
     }),
     reflectors.workerPools.subscribe(({ object, previous }) => {
-      if (object?.metadata.generation === previous?.metadata.generation) return;
+      const hasSameWorkers = object?.status?.keyRulesVersion === previous?.status?.keyRulesVersion;
+      if (hasSameWorkers && isSameGeneration(object, previous)) return;
       for (const pool of [object, previous]) if (pool !== undefined) enqueueServed(deps, running, pool);
     }),
   ];
+}
+
+function isSameGeneration(pool: WorkerPool | undefined, previous: WorkerPool | undefined): boolean {
+  return pool?.metadata.generation === previous?.metadata.generation;
 }
 
 function enqueueOfConnection({ reflectors }: ControllerDeps, running: RunningController, ref: ConnectionRef): void {

@@ -1,5 +1,6 @@
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
+import { requiredKeyRulesVersion } from '#core/resources/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { QueueRoom } from '#core/scaling/ahead/expected-load.ts';
 import { queueKey } from '#core/scaling/ahead/expected-work.ts';
@@ -34,8 +35,8 @@ export interface DemandSources {
   readonly stuckOf: (poolKey: string) => StuckPods | undefined;
   /** How long a task of the pool takes. Undefined while unknown. */
   readonly taskMsOf: (pool: WorkerPool) => number | undefined;
-  /** Whether its workers know no rules by key. Default: they do. */
-  readonly isTooOld?: (pool: WorkerPool) => boolean;
+  /** The version of the key rules that its workers support. Default: the current one. */
+  readonly keyRulesVersionOf?: (pool: WorkerPool) => number;
   /** The part of a queue's messages that is work, where that is not all. */
   readonly workShares?: ReadonlyMap<string, number> | undefined;
 }
@@ -111,8 +112,9 @@ export function findRooms(
 const noDemand: Demand = { waiting: 0, held: 0, inFlight: 0 };
 
 /** Whether the workers of a pool are too old for the rules of a queue. */
-function isShutOut(serving: ServingPool, queue: string, { reading, isTooOld }: DemandSources): boolean {
-  return keyedQueues(reading).has(queue) && isTooOld?.(serving.pool) === true;
+export function isShutOut(serving: ServingPool, queue: string, { reading, keyRulesVersionOf }: DemandSources): boolean {
+  const rules = keyedQueues(reading).get(queue);
+  return rules !== undefined && (keyRulesVersionOf?.(serving.pool) ?? Infinity) < requiredKeyRulesVersion(rules);
 }
 
 /** The pools that share work with this one, in their order, and what each gets. */

@@ -1,5 +1,6 @@
 import { defined } from '#core/base/defined.ts';
 import type { Result } from '#core/base/result.ts';
+import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { QueueRoom } from '#core/scaling/ahead/expected-load.ts';
 import { type Demand, sumDemand } from '#core/scaling/demand.ts';
@@ -10,7 +11,6 @@ import { withoutServedQueues, type Concerns } from '../../conditions/settings-sa
 import type { PodFacts } from '../../conditions/pool-pods.ts';
 import type { ConnectionState } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../depths/depth-reading.ts';
-import { keyedQueues } from '../../depths/keyed-queues.ts';
 import { isAskedFor } from '../../observed/crews.ts';
 import { podUidGroup, poolKeyOf } from '../../observed/reflectors.ts';
 import { poolsAround } from '../../observed/serving-pools.ts';
@@ -20,9 +20,9 @@ import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import { isLivePod, podFactsOf } from '../../observed/pod-facts.ts';
 import { queuesOf as taskQueuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import type { TaskTimes } from '../../observed/task-times.ts';
-import { hasTooOldWorkers } from '../../observed/too-old-workers.ts';
+import { keyRulesVersionOf } from '../../observed/too-old-workers.ts';
 import { workerPodsOf, type WorkerPod } from '../../observed/worker-pods.ts';
-import { findDemand, findRooms, type DemandSources, type ServingPool } from './pool-demand.ts';
+import { findDemand, findRooms, isShutOut, type DemandSources, type ServingPool } from './pool-demand.ts';
 import { type PoolQueues, queuesOfPool } from '../../observed/pool-queues.ts';
 
 /** Everything that was observed about a pool at one moment. */
@@ -54,6 +54,8 @@ export interface PoolObservation {
   readonly lastTaskAtMs?: number;
   /** The wire name of a queue whose rules by key its workers do not know. */
   readonly tooOldFor?: string;
+  /** The version of the key rules that its workers support. Absent if it is the current one. */
+  readonly keyRulesVersion?: number;
   /** Present for a pool with `startAhead`, while its queues can be read. */
   readonly outlook?: PoolOutlook;
 }
@@ -80,12 +82,15 @@ export function observePool(pool: WorkerPool, deployment: Deployment | undefined
   const key = keyOf(pool);
   const queues = queuesOf(pool, deps);
   const pods = reflectors.pods.group(key);
+  const work = queues.ok ? observeWork(pool, queues.value, { pods, deps }) : {};
+  const keyRulesVersion = keyRulesVersionOf(pool, pods, work.leases ?? []);
   return {
     queues,
     ...(deployment === undefined ? {} : { deployment }),
     currentReplicas: deployment?.spec?.replicas ?? 0,
     pods: pods.filter(isLivePod).map(podFactsOf),
-    ...(queues.ok ? observeWork(pool, queues.value, { pods, deps }) : {}),
+    ...(keyRulesVersion < keyRulesVersions.current ? { keyRulesVersion } : {}),
+    ...work,
   };
 }
 
@@ -127,7 +132,7 @@ function observeWork(
     workers: workerPodsOf(pods, reading),
     leases: reading.leases,
     lastTaskAtMs: deps.lastTasks.atMsOf(keyOf(pool)),
-    tooOldFor: queues.queueNames.find((queue) => keyedQueues(reading).has(queue) && sources.isTooOld?.(pool)),
+    tooOldFor: queues.queueNames.find((queue) => isShutOut({ pool, queues }, queue, sources)),
     outlook: outlookOf({ pool, queues }, rivals, sources),
   };
   return { connection, ...defined({ ...seen, demand: isWanted ? atLeastOne(demand) : demand }) };
@@ -139,7 +144,7 @@ function sourcesOf(reading: DepthReading, { reflectors, workShares, taskTimes, s
     workShares,
     poolKeyOf: (podUid) => reflectors.pods.group(podUidGroup(podUid)).map(poolKeyOf)[0],
     taskMsOf: (other) => taskTimes.meanOf(other),
-    isTooOld: (other) => hasTooOldWorkers(other, reflectors.pods.group(keyOf(other)), reading.leases),
+    keyRulesVersionOf: (other) => keyRulesVersionOf(other, reflectors.pods.group(keyOf(other)), reading.leases),
     stuckOf: (key) => {
       const running = stuckPools.get(key)?.running;
       return running === undefined

@@ -39,6 +39,7 @@ export function buildPoolStatus(
     replicas,
     readyReplicas: readyReplicasOf(pass),
     ...defined({ slots: pass.seen.slots, deviceTime, podStart: shownPodStart(pool, pass), ahead: pass.ahead }),
+    ...defined({ keyRulesVersion: pass.seen.keyRulesVersion }),
     // The controller of beats writes this field.
     ...defined({ beat: status?.beat }),
     ...decisions,
@@ -85,7 +86,12 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolPass): PoolReadyFacts {
     readyReplicas: readyReplicasOf(pass),
     isUpToDate: isUpToDate(deployment, replicas),
     isPaused: pool.spec.paused === true,
-    ...defined({ problem, podsRefused: refused?.message, tooOldFor: seen.tooOldFor }),
+    ...defined({
+      problem,
+      podsRefused: refused?.message,
+      tooOldFor: seen.tooOldFor,
+      keyRulesVersion: seen.keyRulesVersion,
+    }),
   };
 }
 

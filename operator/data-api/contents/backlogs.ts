@@ -2,6 +2,7 @@ import { defined } from '#core/base/defined.ts';
 import { isSelected } from '#core/queue-contents/selector.ts';
 import { backlogColumns, showBacklog, showStrayBacklog, type Backlog } from '#core/queue-contents/show-backlog.ts';
 import { busiestKeys } from '#core/queue-contents/waiting/busiest-keys.ts';
+import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { backlogSchema, type BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import { strayLabel } from '#core/resources/queue-contents/stray.ts';
@@ -85,8 +86,10 @@ export async function countKeys(
   { spec }: TaskQueue,
   { contents }: OpenQueue,
   { withNames }: { readonly withNames: boolean },
-): Promise<ReturnType<typeof busiestKeys>> {
-  return spec.perKey === undefined ? {} : busiestKeys(await contents.parked.keys(), withNames);
+): Promise<ReturnType<typeof busiestKeys> & Pick<BacklogFields, 'cycles'>> {
+  const keys = spec.perKey === undefined ? {} : busiestKeys(await contents.parked.keys(), withNames);
+  const cycles = isKeyed({ spec }) ? await contents.parked.cycles() : [];
+  return cycles.length === 0 ? keys : { ...keys, cycles: [...cycles] };
 }
 
 export async function countBacklog(taskQueue: TaskQueue, queue: OpenQueue): Promise<Backlog> {

@@ -11,7 +11,7 @@ import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
 import { tendLines } from '#operator/maintenance/tend-lines.ts';
 import { namesakeGroup } from '#operator/observed/object-groups.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
-import { hasTooOldWorkers } from '#operator/observed/too-old-workers.ts';
+import { hasFirstVersionWorker, keyRulesVersionOf } from '#operator/observed/too-old-workers.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const mutex = { perKey: { key: 'task', maxInFlight: 1 } };
@@ -77,17 +77,29 @@ describe('the demand of a queue with rules by key', () => {
     expect(findDemand(own, [own], sourcesOf(seen))).toEqual({ waiting, held, inFlight: seen.inFlight ?? 0 });
   });
 
-  test('goes to the pool with new workers, and the old one keeps a pod and its running tasks', () => {
-    const pools = [poolOf('a'), poolOf('b')];
-    const sources = {
-      ...sourcesOf({ lines: { startable: 8 }, inFlight: 2 }),
-      isTooOld: ({ metadata }: WorkerPool) => metadata.name === 'a',
-    };
-    expect(pools.map((own) => findDemand(own, pools, sources))).toEqual([
-      { waiting: 1, held: 0, inFlight: 2 },
-      { waiting: 8, held: 0, inFlight: 0 },
-    ]);
+  test('counts for workers of 0.4.0 as long as they support the rules', () => {
+    const own = poolOf('a');
+    const sources = { ...sourcesOf({ lines: { startable: 8 } }), keyRulesVersionOf: () => 1 };
+    expect(findDemand(own, [own], sources)).toMatchObject({ waiting: 8 });
   });
+
+  test.each([
+    { version: 0, spec: mutex },
+    { version: 1, spec: { perKey: { ...mutex.perKey, strictOrder: true } } },
+  ])(
+    'goes to the pool with new workers, and that of version $version keeps a pod and its tasks',
+    ({ version, spec }) => {
+      const pools = [poolOf('a'), poolOf('b')];
+      const sources = {
+        ...sourcesOf({ spec, lines: { startable: 8 }, inFlight: 2 }),
+        keyRulesVersionOf: ({ metadata }: WorkerPool) => (metadata.name === 'a' ? version : 2),
+      };
+      expect(pools.map((own) => findDemand(own, pools, sources))).toEqual([
+        { waiting: 1, held: 0, inFlight: 2 },
+        { waiting: 8, held: 0, inFlight: 0 },
+      ]);
+    },
+  );
 
   test('is one task while the operator cannot sort', () => {
     const [own, sources] = [poolOf('a'), sourcesOf({})];
@@ -129,21 +141,27 @@ test.each([
   expect(attempt).toHaveBeenCalledTimes(stay ? 0 : 1);
 });
 
-describe('the workers of a pool are too old', () => {
+describe('the version of the key rules that a pool supports', () => {
   const pods = ['p', 'r'].map((uid): Pod => ({ metadata: { name: uid, uid }, status: { phase: 'Running' } }));
-  const [old, young] = [
-    { podUid: 'p', slots: 1, busy: 0 },
-    { podUid: 'r', slots: 1, busy: 0, knowsKeys: true as const },
+  const old = { podUid: 'p', slots: 1, busy: 0 };
+  const [first, current] = [
+    { ...old, keyRulesVersion: 1 },
+    { ...old, podUid: 'r', keyRulesVersion: 2 },
   ];
   const status = { observedGeneration: 1, conditions: [{ type: 'Ready', reason: 'WorkersTooOld' }] };
   test.each([
-    { why: 'if all that report are', leases: [old], is: true },
-    { why: 'no longer once a new one reports', leases: [old, young], status, is: false },
-    { why: 'not before any has reported', is: false },
-    { why: 'still at zero pods', status, is: true },
-    { why: 'not after its spec has changed', status: { ...status, observedGeneration: 0 }, is: false },
-    { why: 'not at zero Celery pods', status, spec: { runtime: 'Celery', image: 'app' }, is: false },
-  ])('$why', ({ leases = [], is, ...own }) => {
-    expect(hasTooOldWorkers({ ...poolOf('a').pool, ...own } as WorkerPool, pods, leases)).toBe(is);
+    { why: 'is none if no worker reports one', leases: [old], version: 0 },
+    { why: 'is that of its newest worker', leases: [old, current], status, version: 2 },
+    { why: 'is that of 0.4.0', leases: [first], version: 1, ignoresHeaders: true },
+    { why: 'does not hide a worker of 0.4.0', leases: [first, current], version: 2, ignoresHeaders: true },
+    { why: 'is the current one before any worker has reported', version: 2 },
+    { why: 'is remembered at zero pods', status: { ...status, keyRulesVersion: 1 }, version: 1, ignoresHeaders: true },
+    { why: 'is read from the status that 0.4.0 wrote', status, version: 0 },
+    { why: 'is forgotten when the spec changes', status: { ...status, observedGeneration: 0 }, version: 2 },
+    { why: 'is the current one at zero Celery pods', status, spec: { runtime: 'Celery', image: 'app' }, version: 2 },
+  ])('$why', ({ leases = [], version, ignoresHeaders = false, ...own }) => {
+    const pool = { ...poolOf('a').pool, ...own } as WorkerPool;
+    expect(keyRulesVersionOf(pool, pods, leases)).toBe(version);
+    expect(hasFirstVersionWorker(pool, pods, leases)).toBe(ignoresHeaders);
   });
 });

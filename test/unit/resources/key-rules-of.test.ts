@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { keyRulesOf, perKeySchema, type KeyedSpec } from '#core/resources/key-rules-of.ts';
+import { perKeySchema } from '#core/resources/key-fields.ts';
+import { keyRulesOf, type KeyedSpec } from '#core/resources/key-rules-of.ts';
 import { keyRulesText } from '#core/traffic/key-rules.ts';
 
 const storedText = (spec: KeyedSpec) => {

@@ -162,10 +162,15 @@ describe('the metrics', () => {
     prometheus.cacheUsed('team', { hit: 1, miss: 1, bypassed: 0, stored: 1, refused: 0, evicted: 0 });
     prometheus.depthsRead('team', 0.001);
     prometheus.callsMerged(queue, 2);
+    prometheus.keysMissing(queue, 4);
     prometheus.statusWritten('team', {}, undefined);
     const ofSchedules = await prometheus.text((set) => {
       setScheduleGauges([schedule], nowMs, set);
-      const keyed = objects.taskQueues.map((each) => ({ ...each, status: { parked: 5, startable: 2 } }));
+      const separatedByHeader = [{ task: 'train', header: 'sent_at', calls: 25 }];
+      const keyed = objects.taskQueues.map((each) => ({
+        ...each,
+        status: { parked: 5, startable: 2, separatedByHeader },
+      }));
       setClusterGauges({ taskQueues: keyed, workerPools: [], workflows: [] }, nowMs, set);
       setTroubleGauges(
         { schedules: [{ ...schedule, spec: {}, status: { failing: { runs: 2, workflow: 'w', message: '' } } }] },
@@ -174,6 +179,8 @@ describe('the metrics', () => {
     });
     const series = seriesIn(ofSchedules + (await scraped(prometheus)));
     expect(series).toContain('arpeggio_queue_parked{namespace="team",queue="gpu",state="blocked"} 3');
+    expect(series).toContain('arpeggio_queue_missing_key_total{namespace="team",queue="gpu"} 4');
+    expect(series).toContain('arpeggio_queue_separated_calls{namespace="team",queue="gpu",task="train"} 25');
     expect(series).toContain('arpeggio_schedule_overdue_seconds{namespace="team"} 60');
     expect(series).toContain('arpeggio_engine_dispatch_total{namespace="team",queue="gpu"} 2');
     expect(series).toContain('arpeggio_task_seconds_count{namespace="team",queue="gpu"} 1');

@@ -46,6 +46,14 @@ describe('the cause in a queue', () => {
     expect(whyQueue(seen, { queues: [seen], pools: [serving] }).cause).toBe(cause);
   });
 
+  test('is a pool of 0.4.0 only if the queue has options that came later', () => {
+    const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
+    const pools = [pool('big', { ...pods(0, 2), conditions, keyRulesVersion: 1 })];
+    const [plain, strict] = [waits(0), waits(0, { perKey: { ...mutex.perKey, strictOrder: true } })];
+    expect(whyQueue(plain, { queues: [plain], pools }).cause).toBe('KeyLimit');
+    expect(whyQueue(strict, { queues: [strict], pools }).cause).toBe('PoolBroken');
+  });
+
   test('with rules by key is a pool whose workers are too old, which holds up no other queue', () => {
     const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
     const old = pool('big', { ...pods(0, 2), conditions });
@@ -110,6 +118,29 @@ describe('beside a pool that is too small, a parked task', () => {
     expect(why.others?.[0]?.sentence).toContain('send the key in a header');
   });
 
+  test.each([
+    ['task/x', true],
+    ['task/parent', true],
+    ['queue/gpu', true],
+    ['task/other', false],
+  ])('that its running parent blocks is named as a possible deadlock by why %s: %s', async (word, isNamed) => {
+    const metadata = { namespace: 'ml' };
+    const running = (taskId: string) => ({ metadata, task: 'index', taskId, queue: 'gpu', state: 'Running' });
+    const found: Record<string, object> = {
+      taskqueues: listOf(around.queues),
+      workerpools: listOf(around.pools),
+      'taskqueues/gpu': waits(0),
+      queuedtasks: listOf(word === 'task/x' ? [{ metadata, ...parkedTask(ofMutex) }] : []),
+      'taskattempts/parent': running('parent'),
+      'taskattempts/other': running('other'),
+      'keybacklogs/gpu': { metadata, cycles: [{ rule: 'PerKey', running: 'parent', waiting: 'x' }] },
+    };
+    const answer = ({ path }: { path: string }) => found[path.split('/namespaces/ml/')[1] ?? ''] ?? listOf([]);
+    const { out, err } = await performed(showWhy, { words: [word], answer });
+    expect(err).toBe('');
+    expect(out.includes('possible deadlock: task parent runs, and its descendant x needs the permit')).toBe(isNamed);
+  });
+
   test('that is a step blames no pod either', async () => {
     const steps = [{ id: 0, path: 'spec', task: 'index', state: 'Queued' as const, queue: 'gpu', taskId: 'x' }];
     const run = workflow('Running', '', { state: 'Running', steps });
@@ -171,4 +202,16 @@ describe('the busiest keys', () => {
   test('may have some tasks without a key among them', () => {
     expect(keyNotes(waits(0), backlogOf([count('', 9), count('=a', 1)]))).toEqual([]);
   });
+});
+
+test.each([
+  { why: 'many bypass a limit', spec: mutex, missingKey: 50, says: '50 of 1,000 messages in TaskQueue gpu lacked' },
+  { why: 'many are not merged', spec: { unique: [{ task: 'a', key: 'args[0]' }] }, missingKey: 50, says: 'by unique' },
+  { why: 'they are a small share', spec: mutex, missingKey: 49 },
+  { why: 'they are few', spec: mutex, missingKey: 19, keyed: 19 },
+  { why: 'no key is limited', spec: { perKey: { key: 'args[0]' } }, missingKey: 900 },
+])('messages without the key are a warning, or none, if $why', ({ spec, missingKey, keyed = 1_000, says }) => {
+  const queues = [queue('gpu', { waiting: 0, missingKey, keyed }, spec)];
+  const warning = { level: 'Warning', why: { sentence: expect.stringContaining(says ?? '') as string } };
+  expect(findTroubles({ queues, pools: [roomy] })).toMatchObject(says === undefined ? [] : [warning]);
 });

@@ -1,3 +1,4 @@
+import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { createHash } from 'node:crypto';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -93,7 +94,9 @@ export class SimulatedCluster {
     const { concurrency: slots, canRest } = this.#options.swarm;
     return podUids.flatMap((podUid) => {
       const lease = this.#leaseOf(podUid);
-      return lease === undefined ? [] : [{ podUid, slots, busy: lease.busy, canRest, knowsKeys: true }];
+      return lease === undefined
+        ? []
+        : [{ podUid, slots, busy: lease.busy, canRest, keyRulesVersion: keyRulesVersions.current }];
     });
   }
 

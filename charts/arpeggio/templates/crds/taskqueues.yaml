@@ -347,7 +347,7 @@ spec:
                         pattern: ^(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*)( +\| +(task|(args\[-?[0-9]{1,4}\]|(kwargs|headers)\.[^.\[\]\s]+)(\.[^.\[\]\s]+|\[-?[0-9]{1,4}\])*))*$
                         nullable: true
                       ignoreHeaders:
-                        description: Headers that may differ between merged calls, in any letter case. A final * matches any ending, so ['*'] ignores all. Calls that differ in another header run one after the other and never share an outcome. Celery's own headers and well-known tracing headers are always ignored.
+                        description: Headers that may differ between merged calls. Case does not matter, and - equals _. A final * matches any ending, so ['*'] ignores all. Calls that differ in another header run one after the other and never share an outcome. Celery's own headers and well-known tracing headers are always ignored.
                         maxItems: 50
                         type: array
                         items:
@@ -611,6 +611,44 @@ spec:
                   minimum: 0
                   maximum: 2147483647
                   format: int64
+                missingKey:
+                  description: How many messages lacked the key of perKey or unique since the rules last changed. They bypass the limits of perKey, and are not merged. Absent if none did.
+                  type: integer
+                  minimum: 0
+                  maximum: 2147483647
+                  format: int64
+                keyed:
+                  description: 'Present with missingKey: how many messages a rule with a key has read in that time, with or without it.'
+                  type: integer
+                  minimum: 0
+                  maximum: 2147483647
+                  format: int64
+                separatedByHeader:
+                  description: The unique tasks of which at least 20 equal calls in a row were not merged, because a header differed. See ignoreHeaders.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      task:
+                        type: string
+                        maxLength: 255
+                        description: The name of the task.
+                      header:
+                        type: string
+                        maxLength: 255
+                        description: The name of the header that differed.
+                      calls:
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        description: How many equal calls have stayed separate since the last merge.
+                        format: int64
+                    required:
+                      - task
+                      - header
+                      - calls
+                    description: A task whose equal calls are not merged.
                 held:
                   description: Messages of Workflows that are due, and stay in the operator until a worker can start them soon. They count towards scaling. Absent while it is not known.
                   type: integer

@@ -2657,6 +2657,11 @@ spec:
                   type: integer
                   minimum: 0
                   format: int64
+                keyRulesVersion:
+                  description: 'Present while its workers are too old for some options of perKey and unique. 0: they are from before 0.4.0 and support none. 1: they are of 0.4.0.'
+                  type: integer
+                  minimum: 0
+                  format: int64
                 rolledOutGeneration:
                   description: The latest metadata.generation with which the pool was ready and had no pods of an earlier one. While it is the current one, pods that start only follow the work.
                   type: integer

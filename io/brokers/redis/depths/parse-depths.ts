@@ -1,3 +1,4 @@
+import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { TakenMessages, WorkerLease } from '../../broker-depths.ts';
 
 /** What a script returns for several values of each thing. */
@@ -45,9 +46,13 @@ function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
   }
 }
 
-function flagsOf(lease: Readonly<Record<string, unknown>>): Pick<WorkerLease, 'isLoading' | 'knowsKeys'> {
-  const { isLoading, knowsKeys } = lease;
-  return { ...(isLoading === true ? { isLoading } : {}), ...(knowsKeys === true ? { knowsKeys } : {}) };
+function flagsOf(lease: Readonly<Record<string, unknown>>): Pick<WorkerLease, 'isLoading' | 'keyRulesVersion'> {
+  // Workers of 0.4.0 report only `knowsKeys`.
+  const { isLoading, knowsKeys, keyRulesVersion = knowsKeys === true ? keyRulesVersions.first : undefined } = lease;
+  return {
+    ...(isLoading === true ? { isLoading } : {}),
+    ...(typeof keyRulesVersion === 'number' ? { keyRulesVersion } : {}),
+  };
 }
 
 function doneOf({ ended, workedMs, running }: Readonly<Record<string, unknown>>): Pick<WorkerLease, 'done'> {

@@ -1,0 +1,158 @@
+// The schemas of the fields `perKey`, `unique` and `maxParked` of a TaskQueue, and of what its status says about them.
+import { z } from 'zod';
+import { keyPathShape } from '../traffic/key-rules.ts';
+import { DEBOUNCES, DEFAULT_PARKED } from './key-defaults.ts';
+import { count, positiveSpan, taskName } from './leaf.ts';
+
+const onePath = keyPathShape.source.slice(1, -1);
+
+const keyPath = () =>
+  z
+    .string()
+    .max(255)
+    .regex(
+      new RegExp(String.raw`^${onePath}( +\| +${onePath})*$`),
+      'is no path; write kwargs.tenant, args[0], args[0].user.id, headers.tenant or task, or alternatives such as kwargs.tenant | args[0]',
+    );
+
+const headerPattern = () =>
+  z
+    .string()
+    .max(255)
+    .regex(/^([^*]+\*?|\*)$/, 'is no header name; write x-request-id, or x-trace-* with one * at the end');
+
+export const rateLimit = () =>
+  z
+    .string()
+    .max(20)
+    .regex(
+      /^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$/,
+      'is no rate above 0: write 10/s, 5/m or 100/h, or paused: true to stop the queue',
+    );
+
+export const perKeySchema = z
+  .strictObject({
+    key: keyPath().describe(
+      'Where a message has its key: kwargs.tenant, args[0], args[-1].user.id, headers.tenant, or task for the name of the task. Of alternatives such as kwargs.tenant | args[0], the first that has a value counts. Messages without the key share one key that has no limits. Those whose arguments cannot be read, such as pickled ones, count as one key with limits.',
+    ),
+    maxInFlight: z
+      .int()
+      .min(1)
+      .max(10_000)
+      .exactOptional()
+      .describe('How many tasks of one key workers may have at the same time. 1 makes it a mutex.'),
+    rateLimit: rateLimit()
+      .exactOptional()
+      .describe('How many tasks of one key may start in a second, minute or hour: 10/s, 5/m or 100/h.'),
+    strictOrder: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'The next task of a key waits until the previous one has ended for good, including its retries and their countdowns. Needs maxInFlight: 1.',
+      ),
+  })
+  .meta({
+    'x-kubernetes-validations': [
+      {
+        rule: '!has(self.strictOrder) || !self.strictOrder || (has(self.maxInFlight) && self.maxInFlight == 1)',
+        message: 'strictOrder runs the tasks of a key one at a time; set maxInFlight: 1 in perKey too',
+      },
+    ],
+  })
+  .describe(
+    "Lets the keys of this queue, such as tenants, take turns, and limits each. Within a key the order stays. The queue's own limits hold as well.",
+  );
+
+export const uniqueSchema = z
+  .array(
+    z
+      .strictObject({
+        task: taskName().describe('The name of the task.'),
+        key: keyPath()
+          .exactOptional()
+          .describe(
+            'What makes two calls equal, as a path like that of perKey. The default is all arguments. A call without this key is merged with no other, and neither are calls with different keys of perKey.',
+          ),
+        ignoreHeaders: z
+          .array(headerPattern())
+          .max(50)
+          .exactOptional()
+          .describe(
+            "Headers that may differ between merged calls. Case does not matter, and - equals _. A final * matches any ending, so ['*'] ignores all. Calls that differ in another header run one after the other and never share an outcome. Celery's own headers and well-known tracing headers are always ignored.",
+          ),
+        includeScheduled: z
+          .boolean()
+          .exactOptional()
+          .describe(
+            'A call with a countdown or eta counts as waiting from the moment it is sent. By default it counts once it is due.',
+          ),
+        keep: z
+          .enum(['First', 'Last'])
+          .exactOptional()
+          .describe(
+            'First, the default: a new call is merged into an equal one that waits or runs. Last: it replaces one that waits, and runs after one that runs.',
+          ),
+        debounce: positiveSpan().exactOptional().describe('A call waits until no equal one has come for this long.'),
+        maxDelay: positiveSpan()
+          .exactOptional()
+          .describe(`How long debounce may hold a call back in all. The default is ${DEBOUNCES} times debounce.`),
+      })
+      .meta({
+        'x-kubernetes-validations': [
+          { rule: '!has(self.maxDelay) || has(self.debounce)', message: 'maxDelay limits debounce; set that too' },
+        ],
+      })
+      .describe('A task whose equal calls are merged.'),
+  )
+  .max(100)
+  .meta({ 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['task'] })
+  .describe('Tasks whose equal calls run once. The caller of a merged call gets the outcome of the one that runs.');
+
+export const maxParkedSchema = z
+  .string()
+  .max(8)
+  .regex(/^[1-9][0-9]{0,5}(Ki|Mi|Gi)$/, 'is no size; write 64Mi or 1Gi')
+  .describe(
+    `With perKey or unique: the size of all parked messages at which further ones stay in RabbitMQ, in their order. On both brokers, Workflows then send no more than to any other queue. The default is ${DEFAULT_PARKED}.`,
+  );
+
+export const keyedStatusFields = {
+  parked: count()
+    .exactOptional()
+    .describe(
+      'With perKey or unique: how many of the waiting messages are sorted by key in Redis, merged ones included. Absent while it is not known.',
+    ),
+  startable: count()
+    .exactOptional()
+    .describe(
+      'How many of the parked tasks their keys let begin within 10 s. With more than 100 keys it is an estimate.',
+    ),
+  merged: count()
+    .exactOptional()
+    .describe('With unique: how many calls were merged into others since the queue got its rules.'),
+  missingKey: count()
+    .exactOptional()
+    .describe(
+      'How many messages lacked the key of perKey or unique since the rules last changed. They bypass the limits of perKey, and are not merged. Absent if none did.',
+    ),
+  keyed: count()
+    .exactOptional()
+    .describe(
+      'Present with missingKey: how many messages a rule with a key has read in that time, with or without it.',
+    ),
+  separatedByHeader: z
+    .array(
+      z
+        .strictObject({
+          task: z.string().max(255).describe('The name of the task.'),
+          header: z.string().max(255).describe('The name of the header that differed.'),
+          calls: count().describe('How many equal calls have stayed separate since the last merge.'),
+        })
+        .describe('A task whose equal calls are not merged.'),
+    )
+    .max(100)
+    .exactOptional()
+    .describe(
+      'The unique tasks of which at least 20 equal calls in a row were not merged, because a header differed. See ignoreHeaders.',
+    ),
+};
