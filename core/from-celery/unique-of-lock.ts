@@ -1,3 +1,4 @@
+// Translates a lock of celery-once or celery-singleton into the entry of `unique` that `init` suggests.
 import { uniqueSchema } from '#core/resources/key-fields.ts';
 
 /** How a task is locked against equal calls. `python/arpeggio_launcher/app_locks.py` finds it. */
@@ -19,51 +20,61 @@ export interface UniqueEntry {
   readonly task: string;
   readonly key?: string;
   readonly keep?: 'Last';
+  readonly includeScheduled: true;
 }
 
-/** `remark` is a sentence for the person who decides. Without an entry it says why none fits. */
+/** `remarks` are sentences for the person who decides: how the entry differs from the lock, or why none fits. */
 export interface UniqueOfLock {
   readonly entry?: UniqueEntry;
-  readonly remark?: string;
+  readonly remarks: readonly string[];
 }
 
 type Key = { readonly key?: string; readonly remark?: string } | { readonly obstacle: string };
 
-/** The entry of `unique` that does the work of a lock. It never merges calls that the lock tells apart. */
+/** The entry of `unique` that does the work of a lock. */
 export function uniqueOfLock(task: string, lock: TaskLock): UniqueOfLock {
-  const refused = (obstacle: string): UniqueOfLock => ({ remark: `${task} needs its lock, because ${obstacle}` });
+  const refused = (obstacle: string): UniqueOfLock => ({ remarks: [`${task} needs its lock, because ${obstacle}`] });
   const found = keyOf(task, lock);
   if ('obstacle' in found) return refused(found.obstacle);
   const { remark, ...key } = found;
-  // A merged call is not run, so with First it would never give up such a lock.
-  const entry = { task, ...key, ...(lock.endsBeforeRun ? { keep: 'Last' as const } : {}) };
+  // With `unlock_before_run`, a call that arrives during a run must run too, which First would prevent.
+  const keep = lock.endsBeforeRun ? { keep: 'Last' as const } : {};
+  // A lock is taken when the call is sent, whatever its countdown.
+  const entry = { task, ...key, ...keep, includeScheduled: true as const };
   if (!uniqueSchema.safeParse([entry]).success) return refused('a TaskQueue cannot name this task or its key');
-  return remark === undefined ? { entry } : { entry, remark };
+  const ofLast = `Of the waiting calls of ${task}, the lock keeps the first and keep: Last the newest, with its arguments and countdown. To batch a steady stream of calls, replace the countdown with debounce and maxDelay. A call during a run waits for its end`;
+  return { entry, remarks: [remark ?? [], lock.endsBeforeRun ? ofLast : []].flat() };
 }
 
-function keyOf(task: string, { keys, parameters, hasOwnKey, isReadable }: TaskLock): Key {
+function keyOf(task: string, lock: TaskLock): Key {
+  const { keys, parameters, hasOwnKey, isReadable } = lock;
   if (hasOwnKey) return { obstacle: 'its class makes the key by code of its own' };
   const names = new Set(keys ?? parameters.map(({ name }) => name));
   if (names.size === 0) return parameters.length === 0 && isReadable ? {} : { key: 'task' };
   if (!isReadable) return { obstacle: 'unique reads only arguments in JSON, without compression' };
   const chosen = parameters.filter(({ name }) => names.has(name));
   if (chosen.length < names.size) return { obstacle: `its key (${[...names].join(', ')}) is not among its parameters` };
-  return chosen.length === parameters.length ? {} : pathOf(task, chosen, parameters);
+  return chosen.length === parameters.length ? keyOfAllArguments(task, lock) : keyOfSome(chosen, parameters);
 }
 
-/** A call that passes the argument the other way has nothing at the path, so it is merged with no other. */
-function pathOf(task: string, chosen: TaskLock['parameters'], parameters: TaskLock['parameters']): Key {
+/** Without a key, `unique` compares arguments as they were passed. Only celery-singleton without `unique_on` does so too. */
+function keyOfAllArguments(task: string, { library, keys, parameters }: TaskLock): Key {
+  const ambiguous = parameters.find(({ kind }) => kind === 'POSITIONAL_OR_KEYWORD');
+  if (ambiguous === undefined || (library === 'celery-singleton' && keys === null)) return {};
+  // A call that omits an optional argument would lack the key, and never be merged.
+  if (parameters.length === 1 && !ambiguous.hasDefault) return keyOfSome(parameters, parameters);
+  return {
+    remark: `Unlike the lock, unique treats calls of ${task} as different if one passes an argument such as ${ambiguous.name} by name and the other by position`,
+  };
+}
+
+function keyOfSome(chosen: TaskLock['parameters'], parameters: TaskLock['parameters']): Key {
   const [only] = chosen;
   if (only === undefined || chosen.length > 1 || only.kind.startsWith('VAR_')) {
     const names = chosen.map(({ name }) => name).join(', ');
     return { obstacle: `the key of unique is one argument or all of them; pass ${names} as one, such as a list` };
   }
-  const [byPlace, byName] = [`args[${parameters.indexOf(only)}]`, `kwargs.${only.name}`];
+  const [byPosition, byName] = [`args[${parameters.indexOf(only)}]`, `kwargs.${only.name}`];
   if (only.kind === 'KEYWORD_ONLY') return { key: byName };
-  if (only.kind === 'POSITIONAL_ONLY') return { key: byPlace };
-  const [key, way, other] = only.hasDefault ? [byName, 'name', byPlace] : [byPlace, 'place', byName];
-  return {
-    key,
-    remark: `${key} fits calls of ${task} that pass ${only.name} by ${way}; for the others write ${other}. No path fits both, so keep the lock if your calls do both`,
-  };
+  return { key: only.kind === 'POSITIONAL_ONLY' ? byPosition : `${byName} | ${byPosition}` };
 }

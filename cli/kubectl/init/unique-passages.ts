@@ -7,10 +7,13 @@ const mostEntries = 100;
 
 const differences: Readonly<Record<TaskLock['library'], string>> = {
   'celery-once':
-    'To take celery-once out of a task, remove base=QueueOnce and once=. A repeated call then gets the outcome of the one that runs, and no AlreadyQueued or REJECTED. f(7) and f(id=7) then differ.',
+    'To take celery-once out of a task, remove base=QueueOnce and once=. A repeated call then gets the outcome of the one that runs, and no AlreadyQueued or REJECTED. Without a key, 7 and "7" then differ.',
   'celery-singleton':
-    'To take celery-singleton out of a task, remove base=Singleton, unique_on and its other options. A repeated call then has an id of its own with the outcome of the one that runs, and raises no DuplicateTaskError.',
+    'To take celery-singleton out of a task, remove base=Singleton, unique_on and its other options. A repeated call then has an id of its own with the outcome of the one that runs, and raises no DuplicateTaskError. With a key, 7 and "7" are then equal.',
 };
+
+const commonDifferences =
+  'Unlike a lock, unique never expires, however long a call waits or runs, and it holds within one queue. Calls whose own headers differ, such as a tenant, run one after the other instead of being merged. A call whose key is None is not merged, and one that the running task sends itself runs afterwards.';
 
 /** What holds for all locks of the app. */
 export function lockComments({ locks, tasks }: AppDescription): readonly string[] {
@@ -20,6 +23,7 @@ export function lockComments({ locks, tasks }: AppDescription): readonly string[
   return [
     `NOTE: the app uses ${libraries.join(' and ')}, whose locks go on working in a pool. unique of a TaskQueue can replace them: it leaves no lock behind a killed worker, and also holds for send_task. Turn it on first, and then take the lock out: docs/celery/locks.md`,
     ...libraries.map((library) => differences[library]),
+    commonDifferences,
     ...(unrouted.length === 0 ? [] : [`No unique is suggested for ${unrouted.join(', ')}, whose queue is not known.`]),
   ];
 }
@@ -32,12 +36,12 @@ export function uniquePassages(queue: string | undefined, { locks, tasks }: AppD
   const entries = found.flatMap(({ entry }) => entry ?? []);
   const [unique, further] = [entries.slice(0, mostEntries), entries.slice(mostEntries)];
   const comments = [
-    ...found.flatMap(({ entry, remark }) => (entry === undefined ? [`NOTE: ${remark}.`] : [])),
+    ...found.flatMap(({ entry, remarks }) => (entry === undefined ? remarks.map((remark) => `NOTE: ${remark}.`) : [])),
     ...(further.length === 0 ? [] : [`NOTE: ${further.length} more tasks need their locks, or another queue.`]),
     ...(unique.length === 0
       ? []
       : ['CHOOSE: unique can replace the locks of these tasks. Turn it on once only pools serve this queue.']),
-    ...found.flatMap(({ entry, remark }) => (entry === undefined || remark === undefined ? [] : [`${remark}.`])),
+    ...found.flatMap(({ entry, remarks }) => (entry === undefined ? [] : remarks.map((remark) => `${remark}.`))),
   ];
   return found.length === 0 ? [] : [{ comments, suggested: unique.length === 0 ? {} : { unique } }];
 }

@@ -59,7 +59,12 @@ describe('what init prints', () => {
       defaultQueue: 'default',
       queues: [queue('mail'), queue('default')],
       tasks: { receipt: { queue: 'mail' }, render: { queue: 'default' }, own: { queue: 'mail' }, lost: {} },
-      locks: { receipt: once, render: once, own: { ...once, hasOwnKey: true }, lost: once },
+      locks: {
+        receipt: once,
+        render: { ...once, parameters: [{ name: 'id', kind: 'POSITIONAL_OR_KEYWORD', hasDefault: false }] },
+        own: { ...once, hasOwnKey: true },
+        lost: once,
+      },
     });
     expect(JSON.stringify(specs)).not.toContain('unique');
     expect(text).toMatch(/AlreadyQueued.*No unique is suggested for lost.*NOTE: own needs its lock/s);
@@ -67,7 +72,10 @@ describe('what init prints', () => {
     expect([...turnedOn.findings, ...checkManifests(turnedOn.manifests).findings]).toEqual([]);
     expect(turnedOn.manifests.slice(0, 2).map(({ value }) => value)).toMatchObject([
       { metadata: { name: 'mail' }, spec: { unique: [{ task: 'receipt' }] } },
-      { metadata: { name: 'default' }, spec: { unique: [{ task: 'render' }] } },
+      {
+        metadata: { name: 'default' },
+        spec: { unique: [{ task: 'render', key: 'kwargs.id | args[0]', includeScheduled: true }] },
+      },
     ]);
   });
 

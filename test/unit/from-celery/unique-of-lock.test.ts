@@ -17,23 +17,32 @@ function ofLock(signature: string, keys: TaskLock['keys'], more: Partial<TaskLoc
 test.each<[string, TaskLock['keys'], Partial<TaskLock>, object]>([
   ['', null, {}, {}],
   ['', null, { isReadable: false }, { key: 'task' }],
-  ['a b', null, {}, {}],
-  ['a b', ['b', 'a'], {}, {}],
+  ['a b', null, { library: 'celery-singleton' }, {}],
+  ['a', null, { library: 'celery-singleton' }, {}],
+  ['a', ['a'], { library: 'celery-singleton' }, { key: 'kwargs.a | args[0]' }],
+  ['a', null, {}, { key: 'kwargs.a | args[0]' }],
+  ['/a :b', null, {}, {}],
   ['a b', [], {}, { key: 'task' }],
   ['/a b', ['a'], {}, { key: 'args[0]' }],
   ['*rest :b=', ['b'], {}, { key: 'kwargs.b' }],
-  ['a', ['a'], { endsBeforeRun: true }, { keep: 'Last' }],
+  ['a b', ['b'], {}, { key: 'kwargs.b | args[1]' }],
+  ['a b=', ['b'], {}, { key: 'kwargs.b | args[1]' }],
 ])('a lock of (%s) on %j with %j has a rule that fits every call', (signature, keys, more, entry) => {
-  expect(ofLock(signature, keys, more)).toEqual({ entry: { task: 't', ...entry } });
+  expect(ofLock(signature, keys, more)).toEqual({
+    entry: { task: 't', includeScheduled: true, ...entry },
+    remarks: [],
+  });
 });
 
-test.each([
-  ['a b', 'args[1]', 'kwargs.b'],
-  ['a b=', 'kwargs.b', 'args[1]'],
-])('the key b of (%s) can be passed in two ways, and the remark names the other path', (signature, key, other) => {
-  const { entry, remark } = ofLock(signature, ['b']);
-  expect(entry).toEqual({ task: 't', key });
-  expect(remark).toContain(`write ${other}. No path fits both`);
+test.each<[string, TaskLock['keys'], Partial<TaskLock>, object, string]>([
+  ['a b', null, {}, {}, 'by name and the other by position'],
+  ['a=', null, {}, {}, 'by name and the other by position'],
+  ['a b', ['b', 'a'], { library: 'celery-singleton' }, {}, 'by name and the other by position'],
+  ['', null, { endsBeforeRun: true }, { keep: 'Last' }, 'the lock keeps the first and keep: Last the newest'],
+])('a lock of (%s) on %j with %j has a rule whose difference is named', (...row) => {
+  const [signature, keys, more, entry, difference] = row;
+  const remarks = [expect.stringContaining(difference)];
+  expect(ofLock(signature, keys, more)).toEqual({ entry: { task: 't', includeScheduled: true, ...entry }, remarks });
 });
 
 test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
@@ -45,8 +54,8 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
 ])(
   'a lock of (%s) on %j with %j gets no rule, which would merge the wrong calls or none',
   (signature, keys, more, why) => {
-    const { entry, remark } = ofLock(signature, keys, more);
+    const { entry, remarks } = ofLock(signature, keys, more);
     expect(entry).toBeUndefined();
-    expect(remark).toContain(why);
+    expect(remarks).toEqual([expect.stringContaining(why)]);
   },
 );
