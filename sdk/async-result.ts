@@ -53,6 +53,11 @@ export class AsyncResult<Value = unknown> {
     return this.#read().then(({ children }) => children.map((id) => new AsyncResult(id, this.#results)));
   }
 
+  /** The id of the equal call that runs, or has run, in the place of this one under a rule of `unique`. Else null. */
+  get mergedInto(): Promise<string | null> {
+    return this.#read().then(({ mergedInto }) => mergedInto ?? null);
+  }
+
   /** `state` and `info` from one look, so that they agree. */
   async progress(): Promise<Progress> {
     return this.#progressOf(await this.#read());
@@ -84,6 +89,15 @@ export class AsyncResult<Value = unknown> {
   /** Cancels a canvas, or keeps a task from beginning. A single task that runs is ended only with `terminate`. */
   async revoke({ terminate = false }: { readonly terminate?: boolean } = {}): Promise<void> {
     await (await this.#results()).revoke(this.id, terminate);
+  }
+
+  /**
+   * Revokes this call and every equal call that a rule of `unique` has merged with it, and terminates the one that runs.
+   * For any other task it is `revoke({ terminate: true })`.
+   */
+  async revokeUnique(): Promise<void> {
+    const results = await this.#results();
+    await (results.revokeUnique?.(this.id) ?? results.revoke(this.id, true));
   }
 
   /** Deletes the result. */

@@ -1,4 +1,6 @@
+import { defined } from '#core/base/defined.ts';
 import { decodeResultMeta, exceptionText } from '#core/celery/result-meta.ts';
+import { mergedIntoOf } from '#core/celery/running-survivor.ts';
 import type { Reading } from './transport.ts';
 
 /** Reads an entry of Celery's result backend. As in Celery, an id without one is `PENDING`. */
@@ -7,7 +9,7 @@ export function readingOf(text: string | undefined): Reading {
   const decoded = decodeResultMeta(text);
   if (!decoded.ok) return { state: 'UNKNOWN', unavailable: decoded.error.message, children: [] };
   const { status: state, resultText, excType, excMessageText, traceback, childrenText, isReference } = decoded.value;
-  const known = { state, children: idsIn(JSON.parse(childrenText)) };
+  const known = { state, children: idsIn(JSON.parse(childrenText)), ...defined({ mergedInto: mergedIntoOf(text) }) };
   if (excType !== undefined) {
     const failure = { type: excType, message: exceptionText(excMessageText), traceback: traceback ?? undefined };
     return { ...known, failure };

@@ -35,6 +35,8 @@ export interface Reading {
   /** Why waiting for the result is of no use, and the way out. */
   readonly unavailable?: string;
   readonly children: readonly string[];
+  /** The id of the unique call into which this one was merged. */
+  readonly mergedInto?: string;
 }
 
 /** An error with `retryable` set to true says that the server may answer the next time. */
@@ -46,6 +48,8 @@ export interface Results {
    */
   listen(id: string, changed: () => void): () => void;
   revoke(id: string, terminate: boolean): Promise<void>;
+  /** Revokes a unique call for all its callers. Absent where only canvases are sent, which are never merged. */
+  revokeUnique?(id: string): Promise<void>;
   forget(id: string): Promise<void>;
 }
 

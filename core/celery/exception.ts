@@ -25,6 +25,7 @@ const modules = {
   // Not one of Celery's: it must differ from WorkerLostError, because a task that kills its workers must not be
   // retried.
   PoisonMessage: 'arpeggio',
+  OutcomeNotShared: 'arpeggio',
   ValueNotStored: 'arpeggio',
   ValueUnavailable: 'arpeggio',
 } as const;

@@ -14,6 +14,7 @@ export const uniqueHeader = 'arpeggio_unique';
  * - `result` and `traceback`, as in a result that Celery stores as JSON. The result is never a reference to a large value,
  *   and is absent if JSON cannot hold it,
  * - `binary` in place of `result`: the base64 of a value with bytes or arrays (`binary-value.ts`),
+ * - `isRevoked`, with `FAILURE`: the call was revoked for all its callers, and ends as `REVOKED`,
  * - `storedState`, with `IGNORED`: the state that the task has set itself, to which `result` belongs,
  * - `encoded`: the result in another format of a Celery app, as `contentType`, `contentEncoding` and `body` in base64.
  *   Only a worker whose `accept_content` has that format decodes it,

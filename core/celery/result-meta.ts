@@ -6,6 +6,7 @@ import { ok, type Result } from '../base/result.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
 import { addedField, clearedField, decodeCleared, type Clearable } from './stand-ins.ts';
 import { copyMark } from './result-copy.ts';
+import { mergedIntoField } from './running-survivor.ts';
 import { isUnreadableYetUnfinished, whyUnreadable } from './unreadable-result.ts';
 
 /** The prefix that Celery's Redis backend puts before a task's id, both for the key and for the pub/sub channel. */
@@ -40,6 +41,8 @@ export interface ResultMeta {
   readonly worker?: string | undefined;
   /** The result is a reference to a large value (`large-value.ts`). */
   readonly isReference?: boolean | undefined;
+  /** The id of the unique call into which the task was merged. */
+  readonly mergedInto?: string | undefined;
   /** The engine must not take it for the task's result (`result-copy.ts`). */
   readonly isCopy?: boolean;
 }
@@ -47,16 +50,19 @@ export interface ResultMeta {
 /** Encodes a result with Celery's field order, so that a reader can take the state from the first 32 bytes. */
 export function encodeResultMeta(meta: ResultMeta): string {
   const children = meta.children === null ? 'null' : `[${(meta.children ?? []).join(', ')}]`;
-  const group = meta.groupId == null ? '' : `"group_id": ${JSON.stringify(meta.groupId)}, `;
-  const worker = meta.worker === undefined ? '' : `"worker": ${JSON.stringify(meta.worker)}, `;
+  const [group, parent] = [optionalField('group_id', meta.groupId), optionalField('parent_id', meta.parentId)];
+  const [worker, merged] = [optionalField('worker', meta.worker), optionalField(mergedIntoField, meta.mergedInto)];
   const reference = meta.isReference === true ? '"arpeggio_value": "reference", ' : '';
-  const parent = meta.parentId == null ? '' : `"parent_id": ${JSON.stringify(meta.parentId)}, `;
   return (
     `{"status": ${JSON.stringify(meta.status)}, "result": ${meta.resultText}, ` +
     `"traceback": ${meta.traceback == null ? 'null' : JSON.stringify(meta.traceback)}, "children": ${children}, ` +
     `"date_done": ${meta.dateDone === null ? 'null' : JSON.stringify(meta.dateDone)}, ` +
-    `${group}${parent}${worker}${reference}"task_id": ${JSON.stringify(meta.id)}${meta.isCopy === true ? copyMark : '}'}`
+    `${group}${parent}${worker}${merged}${reference}"task_id": ${JSON.stringify(meta.id)}${meta.isCopy === true ? copyMark : '}'}`
   );
+}
+
+function optionalField(name: string, value: string | null | undefined): string {
+  return value == null ? '' : `"${name}": ${JSON.stringify(value)}, `;
 }
 
 /** A result as read from the store. */

@@ -27,7 +27,7 @@ export interface MergedOutcome {
 /** A message that ends as its survivor has. */
 export interface MergedEnd {
   readonly mergedInto: string;
-  readonly outcome: EndOutcome & { readonly kind: 'Succeeded' | 'Failed' | 'Ignored' };
+  readonly outcome: EndOutcome & { readonly kind: 'Succeeded' | 'Failed' | 'Ignored' | 'Revoked' };
 }
 
 /**
@@ -46,8 +46,11 @@ export function mergedOutcomeOf(
   }
   if (ended?.status !== 'FAILURE' || hasNotBegun(outcome)) return undefined;
   const reason = whyUnshared(outcome);
-  if (reason !== undefined) return unshared(into, reason);
-  return { into, status: 'FAILURE', resultText: ended.resultText, traceback: ended.traceback ?? null };
+  return reason === undefined ? failureOf(into, ended) : unshared(into, reason);
+}
+
+export function failureOf(into: string, { resultText, traceback = null }: ResultMeta): MergedOutcome {
+  return { into, status: 'FAILURE', resultText, traceback };
 }
 
 /** A reference leads into the folder of the survivor's run, which others may not read and which goes with that run. */
@@ -76,8 +79,13 @@ function whyUnshared(outcome: EndOutcome): string | undefined {
 
 function unshared(into: string, reason: string): MergedOutcome {
   const text = `this call was merged into the task ${into}, whose outcome cannot be shared: ${reason}. ${unsharedAdvice}`;
-  const resultText = encodeException(celeryException('EncodeError', text));
+  const resultText = encodeException(notShared(text));
   return { into, status: 'FAILURE', resultText, traceback: null, isUnshared: true };
+}
+
+/** Workflows that catch or retry `EncodeError`, as 0.4.0 named it, match its base. */
+function notShared(text: string): CeleryException {
+  return { ...celeryException('OutcomeNotShared', text), bases: ['EncodeError'] };
 }
 
 /** The value of `mergedHeader`. */
@@ -106,6 +114,7 @@ export function mergedEndOf({ headers }: Pick<TaskMessage, 'headers'>): MergedEn
 function outcomeIn(fields: ReadonlyMap<string, JsonText>): MergedEnd['outcome'] | undefined {
   const [status, resultText] = [decodeString(fields.get('status')), fields.get('result')];
   const [state, binary] = [decodeString(fields.get('storedState')), decodeString(fields.get('binary'))];
+  if (fields.get('isRevoked') === 'true') return { kind: 'Revoked', reason: 'revoked' };
   if (status === 'IGNORED')
     return { kind: 'Ignored', ...(state && resultText ? { state: { status: state, resultText } } : {}) };
   if (binary !== undefined) return binaryIn(binary);
@@ -135,5 +144,5 @@ function exceptionIn(text: JsonText): CeleryException | undefined {
 
 function unreadable(into: string): MergedEnd['outcome'] {
   const text = `this call was merged into the task ${into}, whose result is not JSON, which alone this worker reads: let the task return JSON, or remove its rule from unique`;
-  return { kind: 'Failed', exception: celeryException('EncodeError', text), traceback: null };
+  return { kind: 'Failed', exception: notShared(text), traceback: null };
 }

@@ -3,7 +3,7 @@ import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
 import type { Census } from './census.ts';
 import type { Delivery } from './delivery.ts';
-import type { SurvivorEnd } from './key-lines/key-lines.ts';
+import type { RunningSurvivors, SurvivorEnd } from './key-lines/key-lines.ts';
 import type { WorkerSchedule } from './schedule.ts';
 
 /** A message to be sent to a queue. */
@@ -173,6 +173,8 @@ export interface Consumer {
   settle(batch: readonly Settlement[]): Promise<void>;
   /** Tells the calls that were merged into a task how it has ended. It comes before `settle`, and may be repeated. */
   endSurvivor(end: SurvivorEnd): Promise<void>;
+  /** Absent if the broker merges no calls. */
+  readonly survivors?: RunningSurvivors | undefined;
   /** Returns messages that were not begun to the front of their queues, unchanged and in their order. */
   handBack(deliveries: readonly Delivery[]): Promise<void>;
   /**

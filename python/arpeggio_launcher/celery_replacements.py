@@ -54,7 +54,7 @@ from .result_store import (
 from .running_tasks import keep_running_jobs
 from .sentinel_failover import SentinelFailover
 from .step_replacements import replacements_for_steps
-from .unique.merged_calls import end_merged_calls
+from .unique.merged_calls import end_merged_calls, name_survivor
 from .unique.survivors import note_own_end
 from .worker_parts import WorkerParts
 
@@ -110,8 +110,14 @@ def _for_unique_tasks(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.app.trace:TraceInfo.handle_ignore', parts.survivors.report_ignored)
     yield wrap('celery.worker.consumer:Consumer.on_unknown_task', parts.survivors.report_unknown)
     yield wrap('celery.app.task:Task.update_state', note_own_end)
-    yield wrap('celery.app.trace:build_tracer', end_merged_calls)
-    yield wrap('celery.worker.consumer.consumer:build_tracer', end_merged_calls)
+    yield wrap('celery.app.task:Task.replace', parts.survivors.follow_replacement)
+    yield wrap('celery.backends.base:Backend.chord_error_from_stack', parts.survivors.report_failed_chord)
+    yield wrap('celery.backends.base:Backend._get_result_meta', name_survivor)
+    yield wrap('celery.worker.request:Request.on_accepted', parts.survivors.watcher.note_start)
+    yield wrap('kombu.pidbox:Node.handle', parts.survivors.watcher.handle_command)
+    end_merged = functools.partial(end_merged_calls, parts.survivors)
+    yield wrap('celery.app.trace:build_tracer', end_merged)
+    yield wrap('celery.worker.consumer.consumer:build_tracer', end_merged)
     yield rely_on('celery.app.trace:trace_ok_t')
 
 

@@ -40,7 +40,7 @@ from .servers import Servers
 from .spawned_processes import pass_on_launcher
 from .stall_watch import watch_for_stall
 from .task_wrappers import send_canvases, wrap_tasks
-from .unique.survivors import drop_headers
+from .unique.awaiting_calls import drop_headers
 from .unsafe_settings import concerns_of
 from .worker_parts import WorkerParts
 

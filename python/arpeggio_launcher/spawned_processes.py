@@ -23,7 +23,7 @@ from .pod import Pod
 from .replacing import replace_all
 from .servers import Servers
 from .task_wrappers import send_canvases, wrap_tasks
-from .unique.survivors import drop_headers
+from .unique.awaiting_calls import drop_headers
 from .worker_parts import WorkerParts
 
 

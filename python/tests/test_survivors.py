@@ -1,4 +1,5 @@
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 from billiard.exceptions import TimeLimitExceeded, WorkerLostError
@@ -51,7 +52,16 @@ def test_a_report_that_fails_does_not_fail_the_task(capsys):
 def test_the_main_process_reports_once_and_only_what_is_final(options, ending, said):
     calls = []
     survivors = survivors_with(lambda args: calls.append(args[3]))
-    request = SimpleNamespace(id='one', task=task_with(**options), request_dict=HEADERS, _context=Context(HEADERS))
+    request = Mock(id='one', task=task_with(**options), request_dict=HEADERS, _context=Context(HEADERS))
     survivors.report_if_final(request, ending)
     survivors.report_if_final(request, ending)
     assert calls == said
+
+
+@pytest.mark.parametrize(('state', 'watched'), [('Returned', 0), ('Raised', 0), ('Retrying', 1), ('Replaced', 1)])
+def test_a_call_is_watched_only_while_it_lasts(state, watched):
+    watcher = survivors_with(lambda args: '{"status": "Away"}').watcher
+    request = Mock(task=task_with(), request_dict=HEADERS, arpeggio_has_ended=False)
+    watcher.note_start(lambda _: None, request)
+    watcher.note_end(request, Ending(state))
+    assert len(watcher._watches) == watched

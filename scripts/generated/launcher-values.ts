@@ -15,6 +15,7 @@ import * as largeValue from '#core/celery/large-value.ts';
 import { heldOnlyArgument } from '#core/celery/inspection.ts';
 import { celeryReleases, unfitExitCode } from '#core/celery/launcher-terms.ts';
 import { mergedHeader, MOST_MERGED_RESULT_BYTES, uniqueHeader, unsharedAdvice } from '#core/celery/merged-call.ts';
+import * as survivor from '#core/celery/running-survivor.ts';
 import { usualPriorityLists } from '#core/celery/queue-key.ts';
 import { MOST_DEATHS, yieldedHeader } from '#core/celery/redelivery.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
@@ -104,6 +105,12 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MERGED_HEADER: mergedHeader,
     MOST_MERGED_RESULT_BYTES,
     UNSHARED_ADVICE: unsharedAdvice,
+    REPLACED_CALLS_HEADER: survivor.replacedCallsHeader,
+    MERGED_INTO_FIELD: survivor.mergedIntoField,
+    REVOKE_UNIQUE_COMMAND: survivor.revokeUniqueCommand,
+    SURVIVOR_POLL_MS: survivor.SURVIVOR_POLL_MS,
+    MAX_WATCHED_CALLS: survivor.MAX_WATCHED_CALLS,
+    MAX_COPIED_STATE_BYTES: survivor.MAX_COPIED_STATE_BYTES,
     COPY_RESULTS_HEADER: copyResultsHeader,
     COPY_RESULTS_TASK: copyResultsTask,
     COPY_FIELD: copyField,

@@ -3,6 +3,12 @@ import { dirname, join } from 'node:path';
 import { limits } from '#core/base/limits.ts';
 import { givenListsTask, givenValuesHeader, givenValuesTask, markKey } from '#core/celery/large-value.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import {
+  CANCELLED_LEASE_MS,
+  REPLACEMENT_LEASE_MS,
+  replacedCallsHeader,
+  SURVIVOR_POLL_MS,
+} from '#core/celery/running-survivor.ts';
 import { unbegunHeader, yieldedHeader } from '#core/celery/redelivery.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
@@ -26,6 +32,8 @@ const shared: Readonly<Record<string, string>> = {
   listTags: 'io/brokers/redis/held-messages/list-tags.lua',
   handBack: 'io/brokers/redis/held-messages/hand-back.lua',
   endUnique: 'io/brokers/key-lines/end-unique.lua',
+  pollSurvivor: 'io/brokers/key-lines/poll-survivor.lua',
+  revokeUnique: 'io/brokers/key-lines/revoke-unique.lua',
   countJoined: 'io/values/redis/count-joined.lua',
   writeLogs: 'io/logs/write-logs.lua',
 };
@@ -58,6 +66,7 @@ const ofTypeScript: Readonly<Record<string, string>> = {
 /** What only the launcher needs. */
 const ofLauncher: Readonly<Record<string, string>> = {
   storeIfFree: 'io/results/redis/store-if-free.lua',
+  storeIfUnchanged: 'io/results/redis/store-if-unchanged.lua',
 };
 
 const keys = new BrokerKeys('');
@@ -75,6 +84,10 @@ const constants: Readonly<Record<string, number | string>> = {
   ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },
   ...{ WISHES_KEY: keys.wishes, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
   ...{ LOG_NAMESPACE_BYTES: logLimits.namespaceBytes, LOG_AGE_MS: logLimits.ageMs },
+  REPLACED_CALLS_HEADER: replacedCallsHeader,
+  REPLACEMENT_LEASE_MS,
+  CANCELLED_LEASE_MS,
+  SURVIVOR_POLL_MS,
 };
 
 /** The text that Redis gets. A line `--include PATH` stands for that file. Comments would only make each pod larger. */

@@ -2,6 +2,8 @@ import { revokeRequest } from '#core/celery/control-message.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { parseConnection, type Connection } from '#core/connection/connection.ts';
+import { RedisLines } from '#io/brokers/key-lines/redis-lines.ts';
+import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { BrokerOptions } from '../client-options.ts';
@@ -33,6 +35,7 @@ class BrokerTransport implements Transport {
   readonly #brokerRedis: ClientRedis;
   readonly #resultsRedis: ClientRedis;
   readonly #broker: RedisBroker;
+  readonly #lines: RedisLines;
   readonly #store: RedisResultStore;
   readonly #notices: ResultNotices;
   readonly #rabbit: RabbitSender | undefined;
@@ -46,7 +49,10 @@ class BrokerTransport implements Transport {
     this.#canvasQueue = canvasQueue;
     this.#resultsRedis = new ClientRedis(results, ca);
     this.#brokerRedis = amqp === undefined ? new ClientRedis(broker, ca) : this.#resultsRedis;
-    this.#broker = new RedisBroker({ client: this.#brokerRedis.client, prefix: keyPrefix, told });
+    const redis = { client: this.#brokerRedis.client, prefix: keyPrefix };
+    const lists = new QueueLists({ ...redis, told });
+    this.#broker = new RedisBroker({ ...redis, lists });
+    this.#lines = new RedisLines({ ...redis, lists });
     this.#store = new RedisResultStore({ client: this.#resultsRedis.client, openSubscriber, prefix });
     this.#notices = new ResultNotices(openSubscriber);
     this.#rabbit = amqp && new RabbitSender(amqp, ca);
@@ -77,6 +83,10 @@ class BrokerTransport implements Transport {
   async revoke(id: string, terminate: boolean): Promise<void> {
     await this.#brokerRedis.explained(this.#broker.revoke(new Set([id]), terminate));
     await this.#rabbit?.tell(revokeRequest([id], terminate));
+  }
+
+  async revokeUnique(id: string): Promise<void> {
+    for (const each of await this.#brokerRedis.explained(this.#lines.revokeUnique(id))) await this.revoke(each, true);
   }
 
   forget(id: string): Promise<void> {

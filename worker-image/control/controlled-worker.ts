@@ -31,7 +31,7 @@ export interface ControlledWorker {
 }
 
 /** What commands need beside the worker. */
-export type ControlPorts = Pick<WorkerPorts, 'nowMs' | 'heart' | 'onShutDown'>;
+export type ControlPorts = Pick<WorkerPorts, 'nowMs' | 'heart' | 'onShutDown' | 'consumer' | 'log'>;
 
 /** Answers one command. The answer is JSON in the form of a Celery worker's answer. */
 export type Command = (request: ControlRequest, worker: ControlledWorker, ports: ControlPorts) => unknown;

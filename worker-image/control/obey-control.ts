@@ -1,11 +1,21 @@
+import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
 import { unknownMethod } from '#core/celery/inspection.ts';
-import type { WorkerPorts } from '../runtime/worker-ports.ts';
 import { addConsumer, cancelConsumer } from './change-queues.ts';
 import { rateLimit, timeLimit } from './change-limits.ts';
 import type { Command, ControlledWorker, ControlPorts } from './controlled-worker.ts';
 import { active, queryTask, scheduled } from './inspect-tasks.ts';
 import { activeQueues, clock, conf, memorySample, registered, report, stats } from './inspect-worker.ts';
-import { disableEvents, enableEvents, heartbeat, hello, refusal, revoke, shutdown, terminate } from './steer-worker.ts';
+import {
+  disableEvents,
+  enableEvents,
+  heartbeat,
+  hello,
+  refusal,
+  revoke,
+  revokeUnique,
+  shutdown,
+  terminate,
+} from './steer-worker.ts';
 
 /** Always empty: every message that this worker keeps is either running or scheduled. */
 const reserved: Command = () => [];
@@ -38,6 +48,7 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
   ['reserved', reserved],
   ['dump_reserved', reserved],
   ['revoke', revoke],
+  [revokeUniqueCommand, revokeUnique],
   ['revoked', revoked],
   ['dump_revoked', revoked],
   ['scheduled', scheduled],
@@ -49,10 +60,8 @@ const commands: ReadonlyMap<string, Command> = new Map<string, Command>([
 ]);
 
 /** Answers remote control for as long as the worker's consumer is open. Never rejects. */
-export async function obeyControl(
-  worker: ControlledWorker,
-  { consumer, log, ...ports }: ControlPorts & Pick<WorkerPorts, 'consumer' | 'log'>,
-): Promise<void> {
+export async function obeyControl(worker: ControlledWorker, ports: ControlPorts): Promise<void> {
+  const { consumer, log } = ports;
   try {
     await consumer.obey(worker.settings.hostname, (request) => {
       worker.logicalClock.adjust(request.clock ?? 0);

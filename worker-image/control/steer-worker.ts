@@ -1,3 +1,4 @@
+import { errorText } from '#core/base/error-text.ts';
 import { greetedIds, revokedIds } from '#core/celery/control-message.ts';
 import type { Command } from './controlled-worker.ts';
 
@@ -19,6 +20,20 @@ export const revoke: Command = (request, worker) => {
 
 export const terminate: Command = (request, worker, ports) =>
   revoke({ ...request, arguments: { ...request.arguments, terminate: true } }, worker, ports);
+
+/** Revokes a unique call for all its callers. The answer does not wait for the broker, which names the survivor. */
+export const revokeUnique: Command = (request, worker, { consumer: { survivors }, log }) => {
+  const ids = revokedIds(request);
+  if (ids.length === 0) return { error: `${request.method} has no task_id; give the id of a call` };
+  const revokeForAll = async (id: string): Promise<void> => {
+    worker.revoke((await survivors?.revokeUnique(id)) ?? [id], { terminate: request.arguments['terminate'] !== false });
+  };
+  for (const id of ids)
+    revokeForAll(id).catch((error: unknown) =>
+      log.warn({ taskId: id, error: errorText(error) }, 'a unique call could not be revoked'),
+    );
+  return { ok: `tasks ${ids.join(', ')} are being revoked for all callers` };
+};
 
 export const enableEvents: Command = (_request, { events }) => ({
   ok: events.turn(true) ? 'task events enabled' : 'task events already enabled',

@@ -1,11 +1,11 @@
 import { endOf } from '#core/attempts/attempt-end.ts';
-import { uniqueHeader } from '#core/celery/merged-call.ts';
 import type { ResultMeta } from '#core/celery/result-meta.ts';
+import { isAwaited } from '#core/celery/running-survivor.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
 import { markUnknown } from '#core/celery/unknown-since.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import { settle } from '#core/execution/settle.ts';
+import { settle, type Leavings } from '#core/execution/settle.ts';
 import type { SettleContext } from '#core/execution/settle-context.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
@@ -16,8 +16,9 @@ import { carry } from './carry.ts';
 import { explainLoss } from './explain-loss.ts';
 import { perform, type PerformPorts } from './perform.ts';
 import type { Received } from './receive.ts';
-import { reportSurvivor } from './report-survivor.ts';
+import { reportFailedChord, reportSurvivor } from './report-survivor.ts';
 import { Settler } from './settler.ts';
+import { SurvivorWatcher } from './survivor-watcher.ts';
 import type { TaskEvents } from './task-events.ts';
 import type { TaskRuns } from './task-runs.ts';
 import { tellFailure } from './log-failure.ts';
@@ -33,6 +34,7 @@ interface Ended {
   readonly beganMs: number;
   /** The worker of its survivor has logged the outcome. */
   readonly isLogged?: boolean;
+  readonly mergedInto?: string | undefined;
 }
 
 export interface InHandOptions {
@@ -40,6 +42,7 @@ export interface InHandOptions {
   readonly settings: WorkerSettings;
   readonly runs: TaskRuns;
   readonly events: TaskEvents;
+  readonly isRevoked: (id: string) => boolean;
   /** Called after each message that was released. */
   readonly onRelease: () => void;
 }
@@ -53,6 +56,7 @@ export class InHand {
   readonly #settler: Settler;
   readonly #performPorts: PerformPorts;
   readonly #notes: AttemptNotes | undefined;
+  readonly #watcher: SurvivorWatcher | undefined;
   readonly #context: Required<Omit<SettleContext, 'nowMs'>>;
   #busy = 0;
   /**
@@ -69,9 +73,13 @@ export class InHand {
 
   constructor(options: InHandOptions) {
     this.#options = options;
-    const { ports, settings } = options;
+    const { ports, settings, runs, isRevoked } = options;
     this.#settler = new Settler(ports, () => this.#busy === 1);
-    this.#performPorts = { ...ports, settler: this.#settler };
+    const onChordFailure = (member: TaskMessage, failure: ResultMeta) => reportFailedChord(member, failure, ports);
+    this.#performPorts = { ...ports, settler: this.#settler, onChordFailure };
+    const { survivors } = ports.consumer;
+    const terminate = (ids: ReadonlySet<string>): void => void runs.terminate(ids);
+    this.#watcher = survivors && new SurvivorWatcher({ ...ports, survivors, isRevoked, terminate });
     const write = ports.writeNotes;
     this.#notes = write && new AttemptNotes({ ...ports, write, worker: settings.hostname, pod: settings.pod });
     const arityOf = (task: string): number | undefined => ports.tasks.get(task)?.arity;
@@ -122,6 +130,7 @@ export class InHand {
     stop();
     this.#isCut = !isClean;
     this.#notes?.close();
+    this.#watcher?.close();
     return isClean;
   }
 
@@ -160,7 +169,7 @@ export class InHand {
   }
 
   async #handle(delivery: Delivery, received: Begun): Promise<void> {
-    const { ports, runs, events } = this.#options;
+    const { ports } = this.#options;
     const beganMs = ports.nowMs();
     if (received.todo === 'Run') this.#notes?.began(delivery, received.message);
     switch (received.todo) {
@@ -176,12 +185,18 @@ export class InHand {
       case 'Carry':
         return this.#carry(delivery, received.message);
       case 'Run':
-        events.started(received.message);
-        await this.#end(delivery, received.message, {
-          outcome: await runs.run(delivery, received.message),
-          beganMs,
-        });
+        return this.#run(delivery, received.message, beganMs);
     }
+  }
+
+  async #run(delivery: Delivery, message: TaskMessage, beganMs: number): Promise<void> {
+    const { runs, events } = this.#options;
+    const watcher = isAwaited(message) ? this.#watcher : undefined;
+    events.started(message);
+    watcher?.began(message);
+    const outcome = await runs.run(delivery, message);
+    watcher?.ended(message, { mayRunAgain: outcome.kind === 'Retried' || outcome.kind === 'Requeued' });
+    await this.#end(delivery, message, { outcome, beganMs });
   }
 
   async #endUnrun(delivery: Delivery, received: Begun & { todo: 'End' }, beganMs: number): Promise<void> {
@@ -189,7 +204,8 @@ export class InHand {
     const { message, outcome: given, mergedInto } = received;
     this.#notes?.began(delivery, message, mergedInto);
     const outcome = await (mergedInto === undefined ? explainLoss(message, given, ports) : runs.adopt(message, given));
-    await this.#end(delivery, message, { outcome, beganMs, isLogged: mergedInto !== undefined && outcome === given });
+    const isLogged = mergedInto !== undefined && outcome === given;
+    await this.#end(delivery, message, { outcome, beganMs, isLogged, mergedInto });
   }
 
   #carry(delivery: Delivery, carrier: TaskMessage): Promise<void> {
@@ -205,7 +221,8 @@ export class InHand {
     });
   }
 
-  async #end(delivery: Delivery, message: TaskMessage, { outcome, beganMs, isLogged }: Ended): Promise<void> {
+  async #end(delivery: Delivery, message: TaskMessage, end: Ended): Promise<void> {
+    const { outcome, beganMs, isLogged, mergedInto } = end;
     const { ports, runs, events, settings } = this.#options;
     const isLost = runs.takeLost(delivery.tag);
     if (this.#isCut || (isLost && outcome.kind !== 'Succeeded')) return;
@@ -220,9 +237,9 @@ export class InHand {
       return this.#toTheBack(delivery, markRequeued(delivery.text) ?? delivery.text);
     }
     const context = this.#now();
-    const leavings = settle(message, outcome, context);
+    const leavings = namingSurvivor(settle(message, outcome, context), mergedInto);
     // Whoever has seen the result and calls again must not be merged into this run.
-    if (message.headers.has(uniqueHeader)) await reportSurvivor({ message, outcome, ended: leavings.ended }, ports);
+    if (isAwaited(message)) await reportSurvivor({ message, outcome, ended: leavings.ended }, ports);
     await perform(delivery, message, leavings, { ports: this.#performPorts, context });
     // Whoever hears of the end finds the result.
     tell(leavings.ended);
@@ -232,4 +249,10 @@ export class InHand {
     const { newId, arityOf, defaultsOf, origin } = this.#context;
     return { newId, arityOf, defaultsOf, origin, nowMs: this.#options.ports.nowMs() };
   }
+}
+
+function namingSurvivor(leavings: Leavings, mergedInto: string | undefined): Leavings {
+  if (mergedInto === undefined) return leavings;
+  const store = leavings.store.map((meta) => (meta.id === leavings.ended?.id ? { ...meta, mergedInto } : meta));
+  return { ...leavings, store };
 }

@@ -12,6 +12,8 @@ import type { WorkerPorts } from './worker-ports.ts';
 
 export interface PerformPorts extends Pick<WorkerPorts, 'results' | 'chords' | 'log' | 'after'> {
   readonly settler: Settler;
+  /** Called before the failure of a chord's body is stored. `member` is the last that has ended. Never rejects. */
+  readonly onChordFailure?: (member: TaskMessage, failure: ResultMeta) => Promise<void>;
 }
 
 /** Performs what `settle` decided. The message is acknowledged last, so that another worker gets it after a crash. */
@@ -64,6 +66,7 @@ async function performPart(
   { ports, context }: { readonly ports: PerformPorts; readonly context: SettleContext },
 ): Promise<void> {
   const { leavings, finish } = await tryUntilStored(ports, () => reportChordPart(message, part, { ports, context }));
+  if (leavings.ended?.status === 'FAILURE') await ports.onChordFailure?.(message, leavings.ended);
   await expectMembers(leavings, ports);
   await ports.settler.settle({ ...settlementOf(delivery, leavings), tag: undefined });
   for (const next of leavings.chordParts) await performPart(delivery, message, next, { ports, context });

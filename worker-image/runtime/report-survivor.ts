@@ -1,11 +1,11 @@
 import { errorText } from '#core/base/error-text.ts';
 import { uniqueHeader } from '#core/celery/merged-call.ts';
 import { decodeResultMeta, type ResultMeta } from '#core/celery/result-meta.ts';
+import { awaitingCallsOf, type AwaitingCall } from '#core/celery/running-survivor.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { encodeMergedOutcome, mergedOutcomeOf } from '#core/execution/merged-outcome.ts';
+import { encodeMergedOutcome, failureOf, mergedOutcomeOf, type MergedOutcome } from '#core/execution/merged-outcome.ts';
 import type { EndOutcome } from '#core/execution/outcome.ts';
-import type { SurvivorEnd } from '#io/brokers/key-lines/key-lines.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
@@ -15,7 +15,7 @@ const AGAIN_MS = [100, 500, 1_500];
 
 type ReportPorts = Pick<WorkerPorts, 'consumer' | 'results' | 'log' | 'after'>;
 
-/** A task whose message has `uniqueHeader`. `ended` comes from `settle`. */
+/** A task for which a unique call waits. `ended` comes from `settle`. */
 export interface Survivor {
   readonly message: TaskMessage;
   readonly outcome: EndOutcome;
@@ -23,26 +23,47 @@ export interface Survivor {
 }
 
 /**
- * Reports the end of a survivor, unless it will run again. Never rejects. Without the report a merged call runs in the
- * survivor's place, so no caller waits in vain.
+ * Reports the end of each unique call that ends with this task. Never rejects. Without the report a merged call runs in
+ * the survivor's place, so no caller waits in vain.
  */
 export async function reportSurvivor(survivor: Survivor, ports: ReportPorts): Promise<void> {
-  if (survivor.ended?.status === 'RETRY') return;
-  const late = Promise.withResolvers<string>();
-  const stop = ports.after(MOST_MS, () => late.resolve('the broker has not answered'));
-  const error = await Promise.race([errorOfReport(survivor, ports), late.promise]);
-  stop();
-  if (error === undefined) return;
-  ports.log.warn(
-    { taskId: survivor.message.id, error },
-    'the end of a unique task was not reported; an equal call may run again',
-  );
+  const status = survivor.ended?.status;
+  if (status === 'RETRY') return;
+  for (const call of awaitingCallsOf(survivor.message)) {
+    if (call.role === 'Last' || (call.role === 'Step' ? status !== 'SUCCESS' : status === 'REVOKED'))
+      await report(call, () => outcomeFor(call, survivor, ports), ports);
+  }
 }
 
-async function errorOfReport(survivor: Survivor, ports: ReportPorts): Promise<string | undefined> {
+/** Reports the end of the unique calls whose replacement contains the chord of this member. Never rejects. */
+export async function reportFailedChord(member: TaskMessage, failure: ResultMeta, ports: ReportPorts): Promise<void> {
+  const calls = awaitingCallsOf(member);
+  for (const call of calls.slice(0, calls.findLastIndex(({ role }) => role === 'Member') + 1))
+    await report(call, () => Promise.resolve(failureOf(call.id, failure)), ports);
+}
+
+type MakeOutcome = () => Promise<MergedOutcome | undefined>;
+
+async function report(call: AwaitingCall, makeOutcome: MakeOutcome, ports: ReportPorts): Promise<void> {
+  const late = Promise.withResolvers<string>();
+  const stop = ports.after(MOST_MS, () => late.resolve('the broker has not answered'));
+  const error = await Promise.race([errorOfReport(call, makeOutcome, ports), late.promise]);
+  stop();
+  if (error === undefined) return;
+  ports.log.warn({ taskId: call.id, error }, 'the end of a unique task was not reported; an equal call may run again');
+}
+
+async function errorOfReport(
+  { header, id, role }: AwaitingCall,
+  makeOutcome: MakeOutcome,
+  ports: ReportPorts,
+): Promise<string | undefined> {
   for (let tries = 0; ; tries += 1) {
     try {
-      await ports.consumer.endSurvivor(await endOf(survivor, ports));
+      const merged = await makeOutcome();
+      const outcome = merged && (() => encodeMergedOutcome(merged));
+      const [isUnshared, isMember] = [merged?.isUnshared === true, role === 'Member'];
+      await ports.consumer.endSurvivor({ header, id, outcome, isUnshared, isMember });
       return undefined;
     } catch (error) {
       const waitMs = AGAIN_MS[tries];
@@ -52,15 +73,15 @@ async function errorOfReport(survivor: Survivor, ports: ReportPorts): Promise<st
   }
 }
 
-async function endOf({ message: { id, headers }, outcome, ended }: Survivor, ports: ReportPorts): Promise<SurvivorEnd> {
-  const merged = mergedOutcomeOf(id, outcome.kind === 'Ignored' ? await withOwnState(id, ports) : outcome, ended);
-  const header = decodeString(headers.get(uniqueHeader)) ?? '';
-  return {
-    header,
-    id,
-    outcome: merged && (() => encodeMergedOutcome(merged)),
-    isUnshared: merged?.isUnshared === true,
-  };
+async function outcomeFor(
+  call: AwaitingCall,
+  { message, outcome, ended }: Survivor,
+  ports: ReportPorts,
+): Promise<MergedOutcome | undefined> {
+  // An equal call would only send the same replacement again.
+  const isReplacement = call.header !== decodeString(message.headers.get(uniqueHeader));
+  if (isReplacement && outcome.kind === 'NotRegistered' && ended !== undefined) return failureOf(call.id, ended);
+  return mergedOutcomeOf(call.id, outcome.kind === 'Ignored' ? await withOwnState(message.id, ports) : outcome, ended);
 }
 
 /** A task that sets a state and then raises `Ignore` wants its callers to see that state. */

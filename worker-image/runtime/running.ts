@@ -1,5 +1,6 @@
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { uniqueHeader } from '#core/celery/merged-call.ts';
+import { replacedCallsHeader } from '#core/celery/running-survivor.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { decodeString } from '#core/celery/signature.ts';
@@ -138,6 +139,7 @@ export function callOf(message: TaskMessage, hostname: string, logging?: CallLog
 function valuesOf(headers: TaskMessage['headers']): Readonly<Record<string, unknown>> {
   const values: [string, unknown][] = [];
   // A task may pass its headers on to those that it sends.
-  for (const [name, text] of headers) if (name !== uniqueHeader) values.push([name, parsePythonJson(text)]);
+  for (const [name, text] of headers)
+    if (name !== uniqueHeader && name !== replacedCallsHeader) values.push([name, parsePythonJson(text)]);
   return Object.fromEntries(values);
 }

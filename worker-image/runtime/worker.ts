@@ -75,7 +75,15 @@ export class TaskWorker implements ControlledWorker {
     const { logicalClock, runs } = this;
     const source = { hostname: settings.hostname, pid: process.pid, logicalClock, nowMs, log };
     this.events = new TaskEvents({ ...source, publish: ports.publishEvents });
-    this.#inHand = new InHand({ ports, settings, runs, events: this.events, onRelease: () => this.#slotFree?.() });
+    const isRevoked = (id: string): boolean => this.#revocations.has(id, nowMs());
+    this.#inHand = new InHand({
+      ports,
+      settings,
+      runs,
+      events: this.events,
+      isRevoked,
+      onRelease: () => this.#slotFree?.(),
+    });
     const { schedule } = ports.consumer;
     this.#early =
       schedule &&
@@ -83,7 +91,7 @@ export class TaskWorker implements ControlledWorker {
         schedule,
         ports,
         queues: () => this.queues.names,
-        isRevoked: (id) => this.#revocations.has(id, ports.nowMs()),
+        isRevoked,
         keep: ({ delivery, message }, delayMs) => this.#wait(delivery, { todo: 'Wait', message, delayMs }),
         begin: (delivery) => this.#begin(delivery),
       });

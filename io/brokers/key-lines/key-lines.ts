@@ -22,6 +22,28 @@ export interface LinesReading {
   readonly nextInMs?: number;
 }
 
+/** What a worker has to do for a unique call that has run for a while. */
+export interface SurvivorPoll {
+  /**
+   * - `Running`: a worker has the survivor's message.
+   * - `Away`: it waits for a retry, or is replaced.
+   * - `Revoked`: it was revoked for all callers, and its tasks have to be terminated.
+   */
+  readonly status: 'Running' | 'Away' | 'Revoked' | 'Ended';
+  /** One page of the merged calls that should see the survivor's state. */
+  readonly merged?: readonly string[];
+  /** When the survivor last called `self.replace`, in milliseconds. */
+  readonly replacedAt?: number;
+}
+
+/** Methods throw `BrokerUnavailable` and nothing else. */
+export interface RunningSurvivors {
+  /** `isActive`: this worker has run a task of the call since its last poll. */
+  pollSurvivor(call: Pick<SurvivorEnd, 'header' | 'id'>, isActive: boolean): Promise<SurvivorPoll>;
+  /** Revokes the parked calls that are equal to this one. Returns the ids that remain to be revoked with `terminate`. */
+  revokeUnique(id: string): Promise<readonly string[]>;
+}
+
 /** A task with the header `uniqueHeader` has ended for good. */
 export interface SurvivorEnd {
   /** The value of that header. */
@@ -31,4 +53,6 @@ export interface SurvivorEnd {
   readonly outcome: (() => string) | undefined;
   /** That outcome is only a failure in place of the real one. Merged calls run instead, unless they are older. */
   readonly isUnshared?: boolean;
+  /** Only a member of a chord in its replacement has ended, without an outcome. The other members may still run. */
+  readonly isMember?: boolean;
 }

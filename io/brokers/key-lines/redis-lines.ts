@@ -2,12 +2,13 @@ import type { Redis } from 'ioredis';
 import { listEndings } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, MESSAGES_A_CALL } from '../broker-keys.ts';
-import { endUniqueLua, linesByIdLua, tendLinesLua } from '../lua-scripts.ts';
+import { endUniqueLua, linesByIdLua, pollSurvivorLua, revokeUniqueLua, tendLinesLua } from '../lua-scripts.ts';
 import { answered } from '../redis/answered.ts';
 import type { QueueLists } from '../redis/queue-lists.ts';
-import type { LinesReading, SurvivorEnd } from './key-lines.ts';
+import type { LinesReading, RunningSurvivors, SurvivorEnd, SurvivorPoll } from './key-lines.ts';
 
 const [tend, byId, endUnique] = [redisScript(tendLinesLua), redisScript(linesByIdLua), redisScript(endUniqueLua)];
+const [poll, revoke] = [redisScript(pollSurvivorLua), redisScript(revokeUniqueLua)];
 
 export interface RedisLinesOptions {
   readonly client: Redis;
@@ -16,7 +17,7 @@ export interface RedisLinesOptions {
 }
 
 /** The messages that wait by key (`open-lines.lua`). Methods throw `BrokerUnavailable` and nothing else. */
-export class RedisLines {
+export class RedisLines implements RunningSurvivors {
   readonly #options: RedisLinesOptions;
 
   constructor(options: RedisLinesOptions) {
@@ -47,12 +48,23 @@ export class RedisLines {
   }
 
   /** May be repeated after an error. */
-  async endSurvivor({ header, id, outcome, isUnshared = false }: SurvivorEnd): Promise<void> {
+  async endSurvivor({ header, id, outcome, isUnshared = false, isMember = false }: SurvivorEnd): Promise<void> {
     const { client, prefix } = this.#options;
     const say = (...how: readonly string[]): Promise<unknown> =>
       answered(endUnique.run(client, [], [prefix, header, id, ...how]));
-    if (outcome === undefined) await say('Gone');
+    if (outcome === undefined) await say(isMember ? 'Cancelled' : 'Gone');
     else if ((await say('Ended')) === 'Wanted') await say(isUnshared ? 'Unshared' : 'Outcome', outcome());
+  }
+
+  async pollSurvivor({ header, id }: Pick<SurvivorEnd, 'header' | 'id'>, isActive: boolean): Promise<SurvivorPoll> {
+    const { client, prefix } = this.#options;
+    const answer = await answered(poll.run(client, [], [prefix, header, id, isActive ? 'Active' : 'Idle']));
+    return JSON.parse(String(answer)) as SurvivorPoll;
+  }
+
+  async revokeUnique(id: string): Promise<readonly string[]> {
+    const { client, prefix } = this.#options;
+    return (await answered(revoke.run(client, [], [prefix, id]))) as readonly string[];
   }
 
   async #byId(queue: string, todo: 'Find' | 'Discard' | number, ids: readonly string[]): Promise<readonly string[]> {

@@ -3,7 +3,7 @@ import { processTimers } from '../../process-timers.ts';
 import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { tagHead } from '../delivery-tag.ts';
-import type { SurvivorEnd } from '../key-lines/key-lines.ts';
+import type { RunningSurvivors, SurvivorEnd } from '../key-lines/key-lines.ts';
 import { endsWithResult } from '../message-text.ts';
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
@@ -144,6 +144,10 @@ class ConsumerOnRabbit implements RabbitConsumer {
     // Through Redis, for RabbitMQ may have given a message to another worker already, which took it for a copy.
     await this.#returned.handBack(deliveries);
     this.#taken.release(deliveries.flatMap(({ tag }) => this.#taken.find(tag)));
+  }
+
+  get survivors(): RunningSurvivors | undefined {
+    return this.#returned.survivors;
   }
 
   endSurvivor(end: SurvivorEnd): Promise<void> {

@@ -6,7 +6,7 @@ import { redisScript } from '../../redis/redis-script.ts';
 import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { byTaking, parseTag, podHead } from '../delivery-tag.ts';
-import type { SurvivorEnd } from '../key-lines/key-lines.ts';
+import type { RunningSurvivors, SurvivorEnd } from '../key-lines/key-lines.ts';
 import { RedisLines } from '../key-lines/redis-lines.ts';
 import { handBackLua, listTagsLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
@@ -152,6 +152,10 @@ class ConsumerOnRedis implements RedisConsumer {
       if (death !== undefined && isCleared(publications)) deaths.push(death);
     }
     if (deaths.length > 0) await this.#clear(deaths);
+  }
+
+  get survivors(): RunningSurvivors {
+    return this.#lines;
   }
 
   endSurvivor(end: SurvivorEnd): Promise<void> {

@@ -24,7 +24,7 @@ def replace_and_mark(replace: Callable[..., Any], task: Task, sig: Signature) ->
         values = {key: request.get(key) for key in names if request.get(key)}
         if step_id_of(request.id, request):
             values.update({shared.FOLLOWS_HEADER: {}, **headers_of(request)})
-        sig = Marker(task, step_id).marked(_ending_in_one_task(task.app, sig), values)
+        sig = Marker(task, step_id).marked(ending_in_one_task(task.app, sig), values)
     try:
         return replace(task, sig)
     except Ignore as ignore:
@@ -55,7 +55,7 @@ class Marker:
 
     def marked(self, given: Signature, headers_of_last: dict[str, Any]) -> Signature:
         """A copy with headers on all its tasks. The application may use its own signatures again."""
-        sig = _plain(self._app, given)
+        sig = plain_copy(self._app, given)
         if sig.subtask_type == 'chord':
             is_one = isinstance(sig.tasks, Signature)
             sig.kwargs['header'] = self.marked(sig.tasks, {}) if is_one else self._all_marked(sig.tasks, {})
@@ -72,17 +72,17 @@ class Marker:
         return [self.marked(part, headers_of_last if at == len(parts) else {}) for at, part in enumerate(parts, 1)]
 
 
-def _ending_in_one_task(app: Celery, given: Signature) -> Signature:
+def ending_in_one_task(app: Celery, given: Signature) -> Signature:
     """A group has no result under the id of the step. Celery adds this task too, but not in all cases and releases."""
-    sig = _plain(app, given)
+    sig = plain_copy(app, given)
     if sig.subtask_type == 'group':
         return sig | app.tasks['celery.accumulate'].s(index=0)
     if sig.subtask_type == 'chain' and sig.tasks:
-        sig.kwargs['tasks'] = [*sig.tasks[:-1], _ending_in_one_task(app, sig.tasks[-1])]
+        sig.kwargs['tasks'] = [*sig.tasks[:-1], ending_in_one_task(app, sig.tasks[-1])]
     return sig
 
 
-def _plain(app: Celery, given: Signature) -> Signature:
+def plain_copy(app: Celery, given: Signature) -> Signature:
     """A copy. Chunks and maps would be sent without their ids and headers, so they become what they stand for."""
     sig = maybe_signature(given, app=app)
     if isinstance(sig, chunks):

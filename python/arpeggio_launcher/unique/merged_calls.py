@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import functools
 import time
-from typing import Any, Callable
+from typing import TYPE_CHECKING, Any, Callable
 
 from billiard.einfo import ExceptionInfo
 from celery import Task, group, signals, states
@@ -22,10 +22,13 @@ from celery.utils.saferepr import saferepr
 from kombu.exceptions import DecodeError
 
 from ..endings.ending import brief
-from ..shared_with_operator import BINARY_HEADER, FOLLOWS_HEADER, MERGED_HEADER
+from ..shared_with_operator import BINARY_HEADER, FOLLOWS_HEADER, MERGED_HEADER, MERGED_INTO_FIELD
 from ..stand_ins.children import add_children
 from ..stand_ins.own_ends import with_own_end_held
-from .outcome import Outcome, outcome_in
+from .outcome import NOT_SHARED_BASES, Outcome, OutcomeNotShared, outcome_in
+
+if TYPE_CHECKING:
+    from .survivors import Survivors
 
 
 class MergedFailure(Exception):
@@ -35,22 +38,37 @@ class MergedFailure(Exception):
         return str(self.args[0])
 
 
-def end_merged_calls(build: Callable[..., Any], name: str, task: Task, *args: Any, **options: Any) -> Any:
+def end_merged_calls(
+    survivors: Survivors, build: Callable[..., Any], name: str, task: Task, *args: Any, **options: Any
+) -> Any:
     trace_task = build(name, task, *args, **options)
 
     @functools.wraps(trace_task)
     def trace_unless_merged(uuid: str, args: Any, kwargs: Any, request: Any = None) -> Any:
         if not request or MERGED_HEADER not in request:
             return trace_task(uuid, args, kwargs, request)
-        return _trace_merged(task, Context(request, args=args, kwargs=kwargs, called_directly=False))
+        return _trace_merged(survivors, task, Context(request, args=args, kwargs=kwargs, called_directly=False))
 
     return trace_unless_merged
 
 
-def _trace_merged(task: Task, request: Context) -> Any:
+def name_survivor(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+    """Adds the id of its survivor to the result of a merged call."""
+    meta, request = get_meta(*args, **kwargs), kwargs.get('request')
+    into = getattr(request, 'arpeggio_merged_into', None)
+    if not into:
+        return meta
+    error = meta['result'] if meta['status'] == states.FAILURE else None
+    if isinstance(error, dict) and error.get('exc_type') == OutcomeNotShared.__name__:
+        meta['result'] = {**error, **NOT_SHARED_BASES}
+    return {**meta, MERGED_INTO_FIELD: into}
+
+
+def _trace_merged(survivors: Survivors, task: Task, request: Context) -> Any:
     began = time.monotonic()
     try:
         outcome = outcome_in(request.get(MERGED_HEADER), task, bool(request.get(BINARY_HEADER)))
+        request.arpeggio_merged_into = outcome.into
     except DecodeError as error:
         outcome = Outcome('an unknown task', states.FAILURE, error)
     about = {'sender': task, 'task_id': request.id, 'task': task, 'args': request.args, 'kwargs': request.kwargs}
@@ -59,6 +77,8 @@ def _trace_merged(task: Task, request: Context) -> Any:
     try:
         signals.task_prerun.send(**about)
         task.app.loader.on_task_init(request.id, task)
+        # The merged call may be a task in the replacement of another unique call.
+        survivors.report(task, request, None if outcome.status == states.REVOKED else outcome)
         outcome = _end(task, request, outcome)
     finally:
         signals.task_postrun.send(**about, retval=outcome.result, state=outcome.status)
@@ -80,6 +100,8 @@ def _end(task: Task, request: Context, outcome: Outcome) -> Outcome:
             add_children(task)
             _send_what_follows(task, request, outcome.result)
             task.backend.mark_as_done(request.id, outcome.result, request, not is_ignored)
+        elif outcome.status == states.REVOKED:
+            task.backend.mark_as_revoked(request.id, 'revoked', request=request, store_result=not is_ignored)
         elif outcome.stored_state:
             _store_own_end(task, outcome)
     except Exception as error:
@@ -129,7 +151,7 @@ def _clean_up(task: Task) -> None:
 
 def _info_of(outcome: Outcome) -> ExceptionInfo:
     try:
-        raise Ignore if outcome.status == states.IGNORED else MergedFailure(brief(outcome.result))
+        raise MergedFailure(brief(outcome.result)) if outcome.status == states.FAILURE else Ignore
     except (Ignore, MergedFailure):
         info = ExceptionInfo()
     info.traceback = outcome.traceback or ''

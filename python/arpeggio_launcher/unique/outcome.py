@@ -18,6 +18,8 @@ from ..large_values.binary import decode_stored, encode_binary, is_array
 from ..shared_with_operator import MERGED_HEADER, MOST_MERGED_RESULT_BYTES, UNSHARED_ADVICE
 
 STATUSES = (states.SUCCESS, states.FAILURE, states.IGNORED)
+# A Workflow's `retry.on` and `catch` also match the bases of a stored exception.
+NOT_SHARED_BASES = {'exc_bases': ['EncodeError']}
 OTHER_FORMAT = 'JSON cannot hold it, and accept_content lacks the format of results'
 
 
@@ -46,6 +48,15 @@ class NotShared(Exception):
     """Only a run of their own gives the merged calls the right value. The argument says why."""
 
 
+class OutcomeNotShared(EncodeError):
+    """The failure of merged calls that can neither get their survivor's outcome nor run. 0.4.0 raised its base."""
+
+    __module__ = 'arpeggio'
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return EncodeError, self.args  # A client that unpickles it has no module `arpeggio`.
+
+
 def text_of(outcome: Outcome, task: Task, is_binary_step: bool = False) -> str:
     """Raises NotShared."""
     head = {'into': outcome.into, 'status': outcome.status, 'traceback': outcome.traceback}
@@ -64,7 +75,7 @@ def text_of(outcome: Outcome, task: Task, is_binary_step: bool = False) -> str:
 def text_of_unshared(into: str, reason: object, task: Task) -> str:
     """The failure of the merged calls that may not run in the place of their survivor."""
     text = f'this call was merged into the task {into}, whose outcome cannot be shared: {reason}. {UNSHARED_ADVICE}'
-    return text_of(Outcome(into, states.FAILURE, EncodeError(text)), task)
+    return text_of(Outcome(into, states.FAILURE, OutcomeNotShared(text)), task)
 
 
 def outcome_in(text: Any, task: Task, is_binary_step: bool = False) -> Outcome:
@@ -81,7 +92,8 @@ def outcome_in(text: Any, task: Task, is_binary_step: bool = False) -> Outcome:
             result.args = tuple(fields['result']['exc_message'])  # Its constructor may have added words once more.
         if fields['status'] == states.FAILURE and not isinstance(result, BaseException):
             raise ValueError('the failure has no exception')
-        return Outcome(str(fields['into']), fields['status'], result, fields.get('traceback'), stored_state)
+        status = states.REVOKED if fields.get('isRevoked') else fields['status']
+        return Outcome(str(fields['into']), status, result, fields.get('traceback'), stored_state)
     except Exception as error:
         raise DecodeError(f'the outcome in the header {MERGED_HEADER} cannot be read: {error!r}') from None
 
@@ -98,6 +110,8 @@ def _fields_of_error(error: BaseException, task: Task) -> dict[str, Any]:
     kind = type(error)
     message = ensure_serializable(error.args, dumps)
     fields = {'result': {'exc_type': kind.__qualname__, 'exc_message': message, 'exc_module': kind.__module__}}
+    if isinstance(error, OutcomeNotShared):
+        return {'result': {**fields['result'], **NOT_SHARED_BASES}}
     return {**fields, **_encoded(error, task)} if task.backend.serializer == 'pickle' else fields
 
 
@@ -167,6 +181,8 @@ def _error_in(stored: dict[str, Any]) -> BaseException:
     kind: Any = sys.modules.get(module)
     for part in name.split('.'):
         kind = getattr(kind, part, None)
+    if (module, name) == (OutcomeNotShared.__module__, OutcomeNotShared.__name__):
+        kind = OutcomeNotShared
     if not (isinstance(kind, type) and issubclass(kind, BaseException)):
         kind = create_exception_cls(name, module)
     args = tuple(message) if isinstance(message, list) else () if message is None else (message,)

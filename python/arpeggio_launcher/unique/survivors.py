@@ -1,19 +1,25 @@
 """Reports the final end of a survivor to the lines of its queue (`io/brokers/key-lines/end-unique.lua`).
 
 That comes before its result is stored and its callbacks are sent: whoever learns of the end and calls the task again
-gets a new run. What Celery's tracer sees is reported where the task runs, any other end by the main process.
+gets a new run. A replaced survivor ends with its replacement (`awaiting_calls.py`).
+What Celery's tracer sees is reported where the task runs, any other end by the main process.
 """
 
 from __future__ import annotations
 
+import contextlib
 import functools
+import sys
 import traceback
-from typing import TYPE_CHECKING, Any, Callable, Mapping
+from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping
 
 from billiard.exceptions import TimeLimitExceeded, WorkerLostError
 from celery import Celery, Task, states
 from celery.app.task import Context
 from celery.app.trace import TraceInfo, task_has_custom
+from celery.backends.base import Backend
+from celery.canvas import Signature
+from celery.exceptions import NotRegistered
 from celery.worker import state
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
@@ -23,20 +29,37 @@ from ..endings.ending import Ending, replacement_in
 from ..large_values.results import ValueNotStored
 from ..large_values.sources import ValueUnavailable
 from ..pod_status import log
-from ..shared_with_operator import BINARY_HEADER, END_UNIQUE_LUA, MERGED_HEADER, UNIQUE_HEADER
+from ..shared_with_operator import BINARY_HEADER, END_UNIQUE_LUA, UNIQUE_HEADER
+from .awaiting_calls import (
+    LAST,
+    MEMBER,
+    AwaitingCall,
+    awaiting_calls_of,
+    calls_awaiting_body,
+    hide_replaced_calls,
+    is_awaited,
+    marked_replacement,
+    replaced_calls_of,
+)
 from .outcome import NotShared, Outcome, text_of, text_of_unshared
+from .watcher import Watcher
 
 if TYPE_CHECKING:
     from ..books_of_held_messages import Books
 
 # The attribute of a task's request that has the state and the value of its last `update_state`.
 OWN_END = 'arpeggio_stored_end'
+# Unique tasks may replace each other without end, and every message of a replacement lists the calls that wait for it.
+MAX_NESTED_CALLS = 32
+# Its settings encode an outcome that belongs to no task of the app.
+BUILT_IN_TASK = 'celery.accumulate'
 
 
 class Survivors:
     def __init__(self, books: Books) -> None:
         self._prefix = books.prefix
         self._end_unique = books.client.register_script(END_UNIQUE_LUA)
+        self.watcher = Watcher(books, self._send)
 
     def watch_all_tasks(self, app: Celery) -> None:
         """Around the outermost code of the app, which may still change the value or retry."""
@@ -49,90 +72,138 @@ class Survivors:
     def report_raised(
         self, handle: Callable[..., Any], info: TraceInfo, task: Task, request: Context, *args: Any, **kwargs: Any
     ) -> Any:
-        if request.get(UNIQUE_HEADER):
+        if is_awaited(request):
             error = info.retval
             trace = ''.join(traceback.format_exception(type(error), error, error.__traceback__))
             # The merged calls have their own arguments, and their own place for a result.
             if isinstance(error, ValueUnavailable):
-                self._report(task, request, None)
+                self.report(task, request, None)
             elif isinstance(error, ValueNotStored):
-                self._report(task, request, NotShared('it was not stored'))
+                self.report(task, request, NotShared('it was not stored'))
             else:
-                self._report(task, request, Outcome(request.id, states.FAILURE, error, trace))
+                self.report(task, request, Outcome(request.id, states.FAILURE, error, trace))
         return handle(info, task, request, *args, **kwargs)
 
     def report_ignored(
         self, handle: Callable[..., Any], info: TraceInfo, task: Task, request: Context, *args: Any, **kwargs: Any
     ) -> Any:
-        """The lines do not follow a replacement, which may go to any queue."""
-        if request.get(UNIQUE_HEADER):
-            is_replaced = replacement_in(info.retval) is not None
+        if is_awaited(request) and replacement_in(info.retval) is None:
             stored_state, meta = request.get(OWN_END) or (None, None)
-            outcome = Outcome(request.id, states.IGNORED, meta, stored_state=stored_state)
-            self._report(task, request, NotShared('it was replaced') if is_replaced else outcome)
+            self.report(task, request, Outcome(request.id, states.IGNORED, meta, stored_state=stored_state))
         return handle(info, task, request, *args, **kwargs)
+
+    def follow_replacement(self, replace: Callable[..., Any], task: Task, sig: Signature) -> Any:
+        """The queue learns of the replacement before it is sent, since it may end at once or be an equal call."""
+        request = task.request
+        if request.is_eager or not is_awaited(request):
+            return replace(task, sig)
+        calls = awaiting_calls_of(request)
+        marked = marked_replacement(task.app, sig, calls[:MAX_NESTED_CALLS])
+        for call in calls[MAX_NESTED_CALLS:]:
+            self._send(task, call, NotShared(f'more than {MAX_NESTED_CALLS} unique tasks have replaced each other'))
+        for call in calls[:MAX_NESTED_CALLS]:
+            if call[:2] == (request.get(UNIQUE_HEADER), request.id):
+                with _logging_errors(call):
+                    self._say(call, 'Replaced')
+        return replace(task, marked)
+
+    def report_failed_chord(
+        self, fail: Callable[..., Any], backend: Backend, callback: Any, exc: BaseException | None = None
+    ) -> Any:
+        """Celery fails the body of a chord when all its members have ended."""
+        error = exc or sys.exc_info()[1]
+        for call in calls_awaiting_body(backend.app, callback):
+            self._send(backend.app.tasks[BUILT_IN_TASK], call, Outcome(call.id, states.FAILURE, error))
+        return fail(backend, callback, exc)
 
     def report_if_final(self, request: Request, ending: Ending) -> None:
         """In the main process, before Celery hears of an end."""
-        if UNIQUE_HEADER in request.request_dict and not _may_run_again(request.task, ending):
+        if is_awaited(request.request_dict) and not _may_run_again(request.task, ending):
             self.report_end(request, ending)
 
     def report_end(self, request: Request, ending: Ending) -> None:
         """In the main process, when it is known what becomes of the task."""
-        if UNIQUE_HEADER not in request.request_dict or state.should_terminate is not None:
+        if not is_awaited(request.request_dict) or state.should_terminate is not None:
             return
+        self.watcher.note_end(request, ending)
         if ending.state == 'Stopped':
-            self._report(request.task, request._context, None)
+            self.report(request.task, request._context, None)
         elif ending.has_failed() and not ending.was_traced:
             outcome = Outcome(request.id, states.FAILURE, ending.error, ending.traceback)
-            self._report(request.task, request._context, outcome)
+            self.report(request.task, request._context, outcome)
 
     def report_unknown(
         self, on_unknown: Callable[..., Any], consumer: Consumer, body: Any, message: Message, error: Exception
     ) -> Any:
-        self.report_dropped(message.headers)
+        headers = message.headers if isinstance(message.headers, Mapping) else {}
+        replaced = replaced_calls_of(headers)
+        for call in awaiting_calls_of(headers):
+            if call.role != MEMBER:
+                # An equal call would only send the same replacement again.
+                failure = Outcome(call.id, states.FAILURE, NotRegistered(headers.get('task')))
+                self._send(consumer.app.tasks[BUILT_IN_TASK], call, failure if call in replaced else None)
         return on_unknown(consumer, body, message, error)
 
     def report_dropped(self, headers: Mapping[str, Any] | None) -> None:
         """For a message whose task does not run here, and leaves no outcome."""
-        if isinstance(headers, Mapping) and headers.get(UNIQUE_HEADER):
-            self._send(headers[UNIQUE_HEADER], headers.get('id'), None)
+        for call in awaiting_calls_of(headers) if isinstance(headers, Mapping) else ():
+            self._send_gone(call)
+
+    def report(
+        self, task: Task, request: Context, outcome: Outcome | NotShared | None, has_cleared_chain: bool = False
+    ) -> None:
+        """Only once: by the time of a second report, a new call may run under the same id."""
+        if request.get('arpeggio_is_reported'):
+            return
+        request.arpeggio_is_reported = True
+        goes_on = isinstance(outcome, Outcome) and outcome.status == states.SUCCESS and not has_cleared_chain
+        for call in awaiting_calls_of(request):
+            if outcome is None or call.role == LAST or (call.role != MEMBER and not goes_on):
+                self._send(task, call, outcome, bool(request.get(BINARY_HEADER)))
 
     def _reporting(self, task: Task, call: Callable[..., Any]) -> Callable[..., Any]:
         @functools.wraps(call)
         def call_and_report(*args: Any, **kwargs: Any) -> Any:
             request = task.request
             # A task that calls its own function does so with the same request.
-            if not request.get(UNIQUE_HEADER) or request.get('arpeggio_survives'):
+            if not is_awaited(request) or request.get('arpeggio_survives'):
                 return call(*args, **kwargs)
-            request.arpeggio_survives = True
+            request.arpeggio_survives, had_chain = True, bool(request.chain)
+            hide_replaced_calls(request)
             try:
                 value = call(*args, **kwargs)
             finally:
                 request.arpeggio_survives = False
-            self._report(task, request, Outcome(request.id, states.SUCCESS, value))
+            self.report(task, request, Outcome(request.id, states.SUCCESS, value), had_chain and not request.chain)
             return value
 
         return call_and_report
 
-    def _report(self, task: Task, request: Context, outcome: Outcome | NotShared | None) -> None:
-        """Only once: by the time of a second report, a new call may run under the same id."""
-        if not request.get('arpeggio_is_reported'):
-            request.arpeggio_is_reported = True
-            words = None if outcome is None else functools.partial(_words_for, outcome, task, request)
-            self._send(request.get(UNIQUE_HEADER), request.id, words)
+    def _send(
+        self, task: Task, call: AwaitingCall, outcome: Outcome | NotShared | None, is_binary_step: bool = False
+    ) -> None:
+        if outcome is None:
+            self._send_gone(call)
+            return
+        with _logging_errors(call):
+            if self._say(call, 'Ended') == b'Wanted':
+                self._say(call, *_words_for(outcome, task, call.id, is_binary_step))
 
-    def _send(self, header: Any, task_id: Any, words: Callable[[], tuple[str, str]] | None) -> None:
-        def say(*how: str) -> Any:
-            return self._end_unique(args=[self._prefix, header, task_id, *how])
+    def _send_gone(self, call: AwaitingCall) -> None:
+        with _logging_errors(call):
+            self._say(call, 'Cancelled' if call.role == MEMBER else 'Gone')
 
-        try:
-            if not words:
-                say('Gone')
-            elif say('Ended') == b'Wanted':
-                say(*words())
-        except Exception as error:  # Nothing here may fail the task.
-            log(f'the end of the unique task {task_id} could not be reported, so an equal call may run: {error!r}')
+    def _say(self, call: AwaitingCall, *how: str) -> Any:
+        return self._end_unique(args=[self._prefix, call.header, call.id, *how])
+
+
+@contextlib.contextmanager
+def _logging_errors(call: AwaitingCall) -> Iterator[None]:
+    """A report must not fail the task."""
+    try:
+        yield
+    except Exception as error:
+        log(f'the end of the unique task {call.id} could not be reported, so an equal call may run: {error!r}')
 
 
 def note_own_end(
@@ -140,24 +211,18 @@ def note_own_end(
 ) -> None:
     """A task may store its end by itself and then raise Ignore. The merged calls must not stay pending."""
     request = task.request
-    if request.get(UNIQUE_HEADER) and task_id in (None, request.id):
+    if is_awaited(request) and task_id in (None, request.id):
         setattr(request, OWN_END, (state, meta) if state else None)
     update(task, task_id, state, meta, **kwargs)
 
 
-def drop_headers(headers: dict[str, Any], **_: object) -> None:
-    """Hears `before_task_publish`. Celery copies headers to a retry, and many apps to all tasks that they send."""
-    headers.pop(UNIQUE_HEADER, None)
-    headers.pop(MERGED_HEADER, None)
-
-
-def _words_for(outcome: Outcome | NotShared, task: Task, request: Context) -> tuple[str, str]:
+def _words_for(outcome: Outcome | NotShared, task: Task, into: str, is_binary_step: bool) -> tuple[str, str]:
     try:
         if isinstance(outcome, NotShared):
             raise outcome
-        return 'Outcome', text_of(outcome, task, bool(request.get(BINARY_HEADER)))
+        return 'Outcome', text_of(outcome._replace(into=into), task, is_binary_step)
     except Exception as reason:  # Without a report, an older call would run after this one.
-        return 'Unshared', text_of_unshared(request.id, reason, task)
+        return 'Unshared', text_of_unshared(into, reason, task)
 
 
 def _may_run_again(task: Task, ending: Ending) -> bool:

@@ -246,7 +246,7 @@ def newest_replaced():
     begun(name, last.delay(name, 1))
     older, newest = parked(last.delay(name, 2)), parked(last.delay(name, 'replace'))
     open_gate(name)
-    return [value(newest), type(value(older)).__name__, newest.id in str(value(older)), runs(name)]
+    return [value(newest), value(older), runs(name)]
 
 
 def pickled():

@@ -140,7 +140,7 @@ describe('a merged call', () => {
 
   test.each(['{"into": "first", "status": "SUCCESS", "encoded": {}}', 'no JSON'])('fails with %s', (report) => {
     const { outcome } = received('second', { [mergedHeader]: report });
-    expect(outcome).toMatchObject({ kind: 'Failed', exception: { type: 'EncodeError' } });
+    expect(outcome).toMatchObject({ kind: 'Failed', exception: { type: 'OutcomeNotShared', bases: ['EncodeError'] } });
   });
 });
 

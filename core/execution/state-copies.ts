@@ -1,0 +1,47 @@
+/* Decides what the merged calls of a running survivor show under their own ids. */
+import { isoOf } from '../base/iso-date.ts';
+import { nullText } from '../base/json-text.ts';
+import { isLongerThan } from '../base/utf8-length.ts';
+import { celeryException, encodeException } from '../celery/exception.ts';
+import { decodeResultMeta, encodeResultMeta, saysEnded, type ResultMeta } from '../celery/result-meta.ts';
+import { MAX_COPIED_STATE_BYTES, mergedIntoOf } from '../celery/running-survivor.ts';
+
+/** A task, and what the result store has under its id. */
+interface Stored {
+  readonly id: string;
+  readonly text: string | undefined;
+}
+
+/** The texts to store. A call that has ended, or that shows the survivor's state already, gets none. */
+export function stateCopiesOf(
+  survivor: Stored,
+  merged: readonly (Stored & { readonly isRevoked: boolean })[],
+  nowMs: number,
+): readonly { readonly id: string; readonly text: string }[] {
+  const state = sharedStateOf(survivor.text);
+  if (state === undefined) return [];
+  const mergedInto = survivor.id;
+  return merged.flatMap(({ id, text: stored, isRevoked }) => {
+    const text = isRevoked
+      ? revokedText(id, nowMs, mergedInto)
+      : encodeResultMeta({ ...state, id, dateDone: null, mergedInto });
+    return stored !== undefined && (stored === text || saysEnded(stored)) ? [] : [{ id, text }];
+  });
+}
+
+export function revokedText(id: string, nowMs: number, mergedInto?: string): string {
+  const resultText = encodeException(celeryException('TaskRevokedError', 'revoked'));
+  return encodeResultMeta({ id, status: 'REVOKED', resultText, dateDone: isoOf(nowMs), mergedInto });
+}
+
+/** Undefined for a final state: each merged call ends by itself, so that its callbacks run. */
+function sharedStateOf(text: string | undefined): Pick<ResultMeta, 'status' | 'resultText' | 'traceback'> | undefined {
+  // A survivor that has taken the place of another may still have a copy of that one's state.
+  if (text === undefined || mergedIntoOf(text) !== undefined) return { status: 'PENDING', resultText: nullText };
+  const decoded = decodeResultMeta(text);
+  if (!decoded.ok || saysEnded(text)) return undefined;
+  const { status, resultText, traceback } = decoded.value;
+  return isLongerThan(text, MAX_COPIED_STATE_BYTES)
+    ? { status, resultText: nullText }
+    : { status, resultText, traceback };
+}

@@ -1,0 +1,29 @@
+-- Revokes a unique call for all its callers, in whichever queue it is.
+--
+-- ARGV: the prefix of the keys, and the id of the survivor or of any merged call.
+-- Returns the ids that the caller has to revoke with `terminate`: that id, and the id of the running survivor.
+--
+-- Every worker that receives the request calls this. The first answer is kept for a moment under `revoked$<id>`, so that a
+-- slow worker terminates the same survivor, and revokes no call that was sent after the request.
+
+--include open-lines.lua
+
+local ANSWER_TTL_MS = 10000
+
+local prefix, id = ARGV[1], ARGV[2]
+local answerKey = prefix .. 'LINES_KEY' .. '$revoked$' .. id
+local survivor = redis.call('GET', answerKey)
+if not survivor then
+  for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY')) do
+    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+    local isFound, runningId = lines.revokeGroup(id)
+    if isFound then
+      survivor = runningId
+      lines.close()
+      ring(prefix .. 'BELL_KEY' .. queue)
+      break
+    end
+  end
+  redis.call('SET', answerKey, survivor or id, 'PX', ANSWER_TTL_MS)
+end
+return survivor and survivor ~= id and {id, survivor} or {id}

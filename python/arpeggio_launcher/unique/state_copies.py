@@ -1,0 +1,63 @@
+"""Copies the stored state of a running survivor to the ids of its merged calls."""
+
+from __future__ import annotations
+
+import hashlib
+from typing import Any
+
+from celery import states
+from celery.backends.base import Backend
+from celery.backends.redis import RedisBackend
+from celery.exceptions import TaskRevokedError
+from celery.worker import state
+
+from ..shared_with_operator import MAX_COPIED_STATE_BYTES, MERGED_INTO_FIELD, STORE_IF_UNCHANGED_LUA
+
+NO_DETAILS: dict[str, Any] = {'result': None, 'traceback': None, 'children': [], 'date_done': None}
+
+
+def copy_state(backend: Backend, survivor_id: str, merged_ids: list[str]) -> None:
+    """Only Redis can compare and set. In another store a copy could overwrite a result that was stored meanwhile."""
+    if not isinstance(backend, RedisBackend):
+        return
+    shared = _shared_state(backend, survivor_id)
+    if shared:
+        # Celery stores REVOKED only for an id that looks as if it had not begun.
+        wanted = {each: _revoked(backend) if each in state.revoked else shared for each in merged_ids}
+        _store_unless_final(backend, {each: {**meta, MERGED_INTO_FIELD: survivor_id} for each, meta in wanted.items()})
+
+
+def store_revoked(backend: Backend, survivor_id: str) -> None:
+    """For a survivor whose replacement is terminated before the task that has its id."""
+    if isinstance(backend, RedisBackend):
+        _store_unless_final(backend, {survivor_id: _revoked(backend)})
+
+
+def _shared_state(backend: RedisBackend, survivor_id: str) -> dict[str, Any] | None:
+    """None for a final state: each merged call ends by itself, so that its callbacks run."""
+    text = backend.get(backend.get_key_for_task(survivor_id))
+    meta = backend.decode(text) if text else None
+    # A survivor that has taken the place of another may still have a copy of that one's state.
+    if not meta or MERGED_INTO_FIELD in meta:
+        return {'status': states.PENDING, **NO_DETAILS}
+    if meta['status'] in states.READY_STATES:
+        return None
+    details = ('result', 'traceback') if len(text) <= MAX_COPIED_STATE_BYTES else ()
+    return {'status': meta['status'], **NO_DETAILS, **{name: meta.get(name) for name in details}}
+
+
+def _revoked(backend: RedisBackend) -> dict[str, Any]:
+    error = backend.prepare_exception(TaskRevokedError('revoked'))
+    return {'status': states.REVOKED, **NO_DETAILS, 'result': error, 'date_done': backend.app.now().isoformat()}
+
+
+def _store_unless_final(backend: RedisBackend, wanted: dict[str, dict[str, Any]]) -> None:
+    all_keys = [backend.get_key_for_task(task_id) for task_id in wanted]
+    keys, arguments = [], []
+    for (task_id, fields), key, text in zip(wanted.items(), all_keys, backend.mget(all_keys)):
+        stored, meta = backend.decode(text) if text else {}, {**fields, 'task_id': task_id}
+        if stored.get('status') not in states.READY_STATES and stored != meta:
+            keys.append(key)
+            arguments += [hashlib.sha1(text or b'').hexdigest(), backend.encode(meta)]
+    if keys:
+        backend.client.eval(STORE_IF_UNCHANGED_LUA, len(keys), *keys, backend.expires or 0, *arguments)

@@ -1,0 +1,169 @@
+"""Polls the unique calls of a worker once a second, from a thread of its main process.
+
+A poll copies the survivor's state to the merged calls, renews the lease of a replacement, and terminates the tasks of a
+call that was revoked for all callers. A task that ends within a second is never polled.
+"""
+
+from __future__ import annotations
+
+import json
+import threading
+import time
+from dataclasses import dataclass, field
+from datetime import datetime, timezone
+from typing import TYPE_CHECKING, Any, Callable
+
+from celery import Task, states
+from celery.backends.base import DisabledBackend
+from celery.worker.request import Request
+from kombu.pidbox import Node
+from kombu.utils.functional import maybe_list
+
+from .. import shared_with_operator as shared
+from ..pod_status import log
+from .awaiting_calls import LAST, AwaitingCall, awaiting_calls_of, is_awaited
+from .outcome import NotShared, Outcome
+from .state_copies import copy_state, store_revoked
+
+if TYPE_CHECKING:
+    from ..books_of_held_messages import Books
+    from ..endings.ending import Ending
+
+POLL_SECONDS = shared.SURVIVOR_POLL_MS / 1000
+# The thread pauses after each batch of polls, so that it takes a fifth of the process's time at most.
+PAUSE_SECONDS, BATCH_SECONDS = 0.2, 0.05
+# After these ends of a task, another message continues it.
+CONTINUED = ('Retrying', 'Requeued', 'Replaced')
+
+ReportEnd = Callable[[Task, AwaitingCall, 'Outcome | NotShared'], None]
+
+
+@dataclass
+class Watch:
+    call: AwaitingCall
+    task: Task
+    due_at: float
+    running: set[Request] = field(default_factory=set)
+    # Whether a task of the call has ended here since the last poll.
+    was_active: bool = False
+
+
+class Watcher:
+    def __init__(self, books: Books, report_end: ReportEnd) -> None:
+        self._prefix = books.prefix
+        self._poll = books.client.register_script(shared.POLL_SURVIVOR_LUA)
+        self._revoke = books.client.register_script(shared.REVOKE_UNIQUE_LUA)
+        self._report_end = report_end
+        # By header and id, in the order in which they are due.
+        self._watches: dict[tuple[str, str], Watch] = {}
+        self._lock = threading.Lock()
+        self._thread: threading.Thread | None = None
+        self._last_error = ''
+
+    def note_start(self, on_accepted: Callable[..., Any], request: Request, *args: Any, **kwargs: Any) -> Any:
+        # With prefork, the end of a short task may be heard before its start.
+        if is_awaited(request.request_dict) and not getattr(request, 'arpeggio_has_ended', False):
+            with self._lock:
+                for call in awaiting_calls_of(request.request_dict):
+                    self._watch(call, request.task).running.add(request)
+        return on_accepted(request, *args, **kwargs)
+
+    def note_end(self, request: Request, ending: Ending) -> None:
+        """A call stays watched while it waits for its retry or its replacement, when no other worker may know of it."""
+        with self._lock:
+            for call in awaiting_calls_of(request.request_dict):
+                watch = self._watch(call, request.task)
+                watch.running.discard(request)
+                watch.was_active = True
+                if call.role == LAST and ending.state not in CONTINUED and not watch.running:
+                    del self._watches[call[:2]]
+
+    def handle_command(
+        self, handle: Callable[..., Any], node: Node, method: str, arguments: dict[str, Any] | None = None
+    ) -> Any:
+        """Turns `revoke_unique` into Celery's `revoke` of the survivor."""
+        if method != shared.REVOKE_UNIQUE_COMMAND:
+            return handle(node, method, arguments)
+        given = maybe_list((arguments or {}).get('task_id'))
+        if not given or not all(isinstance(each, str) for each in given):
+            raise ValueError(f"{method} has the arguments {arguments!r}; give {{'task_id': <the id of a call>}}")
+        ids = [found.decode() for each in given for found in self._revoke(args=[self._prefix, each])]
+        return node.handle('revoke', {'terminate': True, **(arguments or {}), 'task_id': ids})
+
+    def _watch(self, call: AwaitingCall, task: Task) -> Watch:
+        if not self._thread:
+            self._thread = threading.Thread(target=self._poll_for_ever, daemon=True)
+            self._thread.start()
+        if call[:2] not in self._watches:
+            if len(self._watches) >= shared.MAX_WATCHED_CALLS:
+                idle = next((key for key, watch in self._watches.items() if not watch.running), call[:2])
+                self._watches.pop(idle, None)
+            self._watches[call[:2]] = Watch(call, task, time.monotonic() + POLL_SECONDS)
+        return self._watches[call[:2]]
+
+    def _poll_for_ever(self) -> None:
+        while True:
+            time.sleep(PAUSE_SECONDS)
+            deadline = time.monotonic() + BATCH_SECONDS
+            while time.monotonic() < deadline and self._poll_next():
+                pass
+
+    def _poll_next(self) -> bool:
+        """Returns whether a call was due."""
+        with self._lock:
+            watch = next(iter(self._watches.values()), None)
+            if not watch or watch.due_at > time.monotonic():
+                return False
+            key, running = watch.call[:2], list(watch.running)
+            is_active, watch.was_active = watch.was_active or bool(running), False
+            watch.due_at = time.monotonic() + POLL_SECONDS
+            self._watches[key] = self._watches.pop(key)
+        try:
+            poll = json.loads(self._poll(args=[self._prefix, *key, 'Active' if is_active else 'Idle']))
+            with self._lock:
+                # A survivor that runs elsewhere is watched there.
+                if poll['status'] in ('Ended', 'Running') and not is_active and not watch.running:
+                    self._watches.pop(key, None)
+            self._act(watch, poll, running)
+        except Exception as error:  # The next poll tries again.
+            if repr(error) != self._last_error:
+                self._last_error = repr(error)
+                log(f'the state of the unique task {watch.call.id} could not be shared with its callers: {error!r}')
+        return True
+
+    def _act(self, watch: Watch, poll: dict[str, Any], running: list[Request]) -> None:
+        task, call = watch.task, watch.call
+        if poll.get('merged'):
+            copy_state(task.backend, call.id, poll['merged'])
+        if poll['status'] == 'Revoked':
+            if 'replacedAt' in poll:
+                store_revoked(task.backend, call.id)
+            self._terminate(task, running)
+        elif 'replacedAt' in poll and not running:
+            outcome = _stored_outcome(task, call.id, poll['replacedAt'])
+            if outcome:
+                self._report_end(task, call, outcome)
+
+    def _terminate(self, task: Task, running: list[Request]) -> None:
+        """By remote control: only Celery's own loop can be sure that a process has not gone on to another task."""
+        for request in running:
+            if not getattr(request, 'arpeggio_is_terminated', False):
+                task.app.control.revoke(request.id, terminate=True, destination=[request.hostname])
+                request.arpeggio_is_terminated = True
+
+
+def _stored_outcome(task: Task, survivor_id: str, replaced_at_ms: int) -> Outcome | NotShared | None:
+    """The result of a replacement whose last task ran on a worker that reports no end, such as one outside any pool."""
+    if isinstance(task.backend, DisabledBackend):
+        return None
+    meta = task.backend.get_task_meta(survivor_id, cache=False)
+    done = meta.get('date_done')
+    if meta['status'] not in (states.SUCCESS, states.FAILURE) or not done:
+        return None
+    done = datetime.fromisoformat(done) if isinstance(done, str) else done
+    # An id may be reused, and still have the result of its former task.
+    if (done if done.tzinfo else done.replace(tzinfo=timezone.utc)).timestamp() * 1000 < replaced_at_ms:
+        return None
+    if meta.get('arpeggio_value'):
+        return NotShared('it is in the store for large values')
+    return Outcome(survivor_id, meta['status'], meta['result'], meta.get('traceback'))
