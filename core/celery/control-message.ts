@@ -148,6 +148,16 @@ export function revokedIds({ arguments: args }: ControlRequest): readonly string
   return typeof ids === 'string' ? [ids] : (stringsOf(ids) ?? []);
 }
 
+/** The JSON of the stamps that a `revoke_by_stamped_headers` names. Undefined for any other request. */
+export function revokedStamps({ method, arguments: args }: ControlRequest): string | undefined {
+  return method === 'revoke_by_stamped_headers' ? JSON.stringify(args['headers'] ?? {}) : undefined;
+}
+
+/** Whether a request revokes tasks, by their ids or by their stamps. */
+export function isRevoke({ method }: ControlRequest): boolean {
+  return method === 'revoke' || method === 'terminate' || method === 'revoke_by_stamped_headers';
+}
+
 /** Whether a request to revoke also ends tasks that run. */
 export function terminates({ method, arguments: args }: ControlRequest): boolean {
   return method === 'terminate' || args['terminate'] === true;

@@ -131,6 +131,21 @@ export class BrokerKeys {
     return `${this.#prefix}arp:marked`;
   }
 
+  /** The ids and stamps that clients have revoked (`revokes/discards.lua`). */
+  get revoked(): string {
+    return `${this.schedule}revoked`;
+  }
+
+  /** When each queue was last idle. It exists while revokes are stored. */
+  get idleQueues(): string {
+    return `${this.#prefix}arp:idle-queues`;
+  }
+
+  /** The revoked ids whose messages workers have taken from this queue. */
+  discarded(queue: string): string {
+    return `${this.#prefix}arp:discarded:${queue}`;
+  }
+
   /** The names of drops whose ends are not stored yet, by the second. Each has a list of its messages below this key. */
   get drops(): string {
     return `${this.#prefix}arp:drops`;
@@ -221,5 +236,8 @@ export const MARKED_SECONDS = 7 * 86_400;
 /** One call to the schedule handles so many messages at most. */
 export const MESSAGES_A_CALL = 200;
 
-/** How long the schedule remembers a revoked id: as long as Celery's workers do. */
+/** How long a revoke also holds for messages that are sent after it: Celery's `REVOKE_EXPIRES`. */
 export const REVOKED_MS = 3 * 3_600_000;
+
+/** How long a revoke is stored at most. */
+export const MAX_REVOKE_AGE_MS = MARKED_SECONDS * 1_000;

@@ -1,3 +1,4 @@
+import type { ControlRequest } from '#core/celery/control-message.ts';
 import type { Delivery } from './delivery.ts';
 
 /** A claimed message whose eta is in the future. */
@@ -26,7 +27,7 @@ export interface WorkerSchedule {
    * more are due now, `Infinity` if there is none.
    */
   release(queues: readonly string[]): Promise<number>;
-  /** Makes the messages with these ids due at once, for a worker to end them as revoked. Holds for later ones too. */
+  /** Stores a revoke, and makes the scheduled messages with these ids due at once, for a worker to discard them. */
   revoke(ids: readonly string[]): Promise<void>;
   /**
    * The texts of the first messages of these queues. Of the workers that ask at about the same time only one gets those
@@ -53,7 +54,7 @@ export function afterStoring(schedule: WorkerSchedule, stored: (tags: readonly s
 export const sampleLimits = { messages: 100, bytes: 2 * 1024 * 1024 } as const;
 
 /** The schedule as the operator uses it. Methods throw `BrokerUnavailable` and nothing else. */
-export interface OperatorSchedule extends Pick<WorkerSchedule, 'revoke'> {
+export interface OperatorSchedule {
   /** Like `WorkerSchedule.release`, for every queue. */
   releaseAll(): Promise<number>;
   /** The header `eta` of some messages that wait in a queue, or `''` for one without. The messages stay in the queue. */
@@ -62,8 +63,12 @@ export interface OperatorSchedule extends Pick<WorkerSchedule, 'revoke'> {
   upcoming(queue: string, withinMs: number): Promise<UpcomingMessages>;
   /** While the schedule of a queue is off, it takes no messages, and all that it has count as due. */
   turn(queue: string, isOn: boolean): Promise<void>;
-  /** Calls `revoked` with the ids of each `revoke` that is sent to the workers. Returns a function that ends this. */
-  hearRevokes(revoked: (ids: readonly string[]) => void): () => void;
+  /** Calls `heard` with each revoke, of ids or stamps, that is sent to all workers. Returns a function that ends this. */
+  hearRevokes(heard: (request: ControlRequest) => void): () => void;
+  /** Stores such a revoke. Scheduled and parked messages with its ids go to a worker at once, which discards them. */
+  storeRevoke(request: ControlRequest): Promise<void>;
+  /** Removes revokes that have done their work. A queue is idle if none of its messages waits or is at a worker. */
+  expireRevokes(isIdleByQueue: ReadonlyMap<string, boolean>): Promise<'NoneLeft' | 'Done' | 'Unfinished'>;
 }
 
 /** All times are by the clock of the schedule's Redis. */

@@ -18,6 +18,7 @@ import { releaseDueMessages } from './release-due-messages.ts';
 import { rememberQueues } from './remember-queues.ts';
 import { returnLostMessages } from './return-lost-messages.ts';
 import { stopUnwantedTasks } from './stop-unwanted-tasks.ts';
+import { storeRevokes } from './store-revokes.ts';
 import { tendLines } from './tend-lines.ts';
 import { unregisterLostDataApi } from './unreachable-data-api.ts';
 
@@ -33,6 +34,7 @@ export const jobs = {
   answerUnknownTasks,
   readdressStalled,
   releaseDueMessages,
+  storeRevokes,
   tendLines,
   countKeyedMessages,
   readQueueFacts,

@@ -3,32 +3,26 @@ import type { Job, JobDeps, JobScope } from './job.ts';
 
 const failures = {
   release: { message: 'due messages could not go to their queues; trying again' },
-  revoke: { message: 'the schedule could not be told about revoked tasks', level: 'warn' },
   turn: { message: 'the schedule of a queue could not be turned on or off; trying again', key: 'turn' },
 } as const;
 
 /**
- * Keeps the schedule of a connection while no worker runs: due messages go to their queues, where they are demand, and
- * revocations are recorded. A queue whose TaskQueue is deleted gets all its messages back.
+ * Keeps the schedule of a connection while no worker runs: due messages go to their queues, where they are demand.
+ * A queue whose TaskQueue is deleted gets all its messages back.
  */
 export const releaseDueMessages: Job = (deps) => ({
   onConnection: (scope) => {
     const { connection, attempt, runWithin } = scope;
     const { schedule } = connection.broker;
-    const revoke: Parameters<typeof schedule.hearRevokes>[0] = (ids) =>
-      void attempt(failures.revoke, () => schedule.revoke(ids).then(() => runWithin(0)));
-    let stopHearing: (() => void) | undefined;
     return {
       run: () => schedule.releaseAll(),
       failure: failures.release,
       see: ({ reading }) => {
         if (reading?.schedule === undefined) return;
         const { nextInMs, off } = reading.schedule;
-        stopHearing ??= schedule.hearRevokes(revoke);
         runWithin(nextInMs);
         void attempt(failures.turn, () => turn(off, scope, deps));
       },
-      close: () => stopHearing?.(),
     };
   },
 });

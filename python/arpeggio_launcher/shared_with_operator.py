@@ -173,9 +173,9 @@ local function keyOf(message, rule)
   if #text <= MOST_KEY_BYTES then return '=' .. text end
   return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
 end
-local function etaOf(headers)
-  if type(headers.eta) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
+local function isoTimeMs(text)
+  if type(text) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(text, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
   local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
   if not sign or tonumber(second) > 61 then return end
   year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
@@ -183,6 +183,7 @@ local function etaOf(headers)
   local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
   return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
 end
+local function etaOf(headers) return isoTimeMs(headers.eta) end
 local function isLaterAttempt(headers)
   local id = headers['arpeggio_key'] and (tableIn(headers['arpeggio_step_id'])[1] or headers.id)
   return type(id) == 'string' and (tonumber(string.sub(id, -5), 16) or 0) % 262144 >= 4
@@ -770,7 +771,114 @@ function lines.addRuleCounts(reading)
   end
   return reading
 end
-
+local function leaseEndOf(survivor) return now + (survivor.isCancelled and 30000 or 3600000) end
+local function cancel(survivor)
+  survivor.isCancelled = true
+  if survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
+end
+function lines.noteCancelled(name, id)
+  local group = groupOf(name)
+  if not (group and group.running and group.running.id == id) then return end
+  cancel(group.running)
+  settleGroup(name, group)
+end
+function lines.noteReplaced(name, id)
+  local group = groupOf(name)
+  local survivor = group and group.running
+  if not survivor or survivor.id ~= id then return end
+  survivor.isReplaced, survivor.replacedAt = true, now
+  noteWhere(name, group, survivor.mark and {mark = survivor.mark} or {awayUntil = leaseEndOf(survivor)})
+end
+function lines.isPartOfReplacement(group, message)
+  local survivor, header = group and group.running, message.headers['arpeggio_replaced_calls']
+  if not (survivor and survivor.isReplaced and type(header) == 'string') then return false end
+  local isJson, replaced = pcall(cjson.decode, header)
+  for _, each in ipairs(tableIn(isJson and replaced)) do
+    if tableIn(each)[2] == survivor.id then return true end
+  end
+  return false
+end
+local function nextMergedIds(survivor)
+  local PAGE_SIZE, NEWEST, MAX_BYTES = 200, 50, 1024 * 1024
+  local set, ids = setOf(survivor), {}
+  local function collect(marks)
+    local bytes = 0
+    for at, mark in ipairs(marks) do
+      local entry = entryOf(mark)
+      local message = entry and readMessage(entry.text)
+      local isWanted = message and message.headers.ignore_result ~= true and not message.headers['arpeggio_key']
+      if isWanted and message.id ~= survivor.id then ids[#ids + 1] = message.id end
+      bytes = bytes + (entry and #entry.text or 0)
+      if bytes > MAX_BYTES then return at end
+    end
+    return #marks
+  end
+  local older = call('ZCARD', set) - collect(call('ZREVRANGE', set, 0, NEWEST - 1))
+  local offset = (survivor.pollOffset or 0) < older and survivor.pollOffset or 0
+  if older > 0 then offset = offset + collect(call('ZRANGE', set, offset, math.min(older, offset + PAGE_SIZE - NEWEST) - 1)) end
+  survivor.pollOffset = offset
+  return ids
+end
+function lines.pollSurvivor(name, group, isActive)
+  local survivor = group.running
+  if isActive and survivor.isReplaced and survivor.awayUntil then survivor.awayUntil = leaseEndOf(survivor) end
+  local ids = {}
+  if now - (survivor.polledAt or 0) >= 1000 * 0.9 then ids, survivor.polledAt = nextMergedIds(survivor), now end
+  settleGroup(name, group)
+  return ids[1] and ids or nil
+end
+local function groupNameOf(id)
+  local MAX_RETRIES, MAX_PAGES = 100, 20
+  for _, mark in ipairs(lines.marksOf(id, 8)) do
+    local name = entryOf(mark).call
+    local group = groupOf(name) or {}
+    for _, survivor in pairs({group.waiting, group.running}) do
+      if survivor.mark == mark or call('ZSCORE', setOf(survivor), mark) then return name end
+    end
+  end
+  local function isSurvivorOf(text) return text and (cjson.decode(text).running or {}).id == id end
+  for retries = 0, MAX_RETRIES do
+    local worker, tag = string.match(call('HGET', taken, id .. '.' .. retries) or '', '^%d+\n%d+\n([^\n]*\n[^\n]*)\n(.*)')
+    local name = worker and cjson.decode(call('HGET', base .. 'places$' .. worker, tag) or '[]')[3]
+    if name and isSurvivorOf(call('HGET', calls, name)) then return name end
+  end
+  local cursor, quoted = '0', cjson.encode(id)
+  for _ = 1, MAX_PAGES do
+    local page = call('HSCAN', calls, cursor, 'COUNT', 1000)
+    for at = 2, #page[2], 2 do
+      if string.find(page[2][at], quoted, 1, true) and isSurvivorOf(page[2][at]) then return page[2][at - 1] end
+    end
+    cursor = page[1]
+    if cursor == '0' then return end
+  end
+end
+function lines.revokeGroup(id)
+  local name = groupNameOf(id)
+  if not name then return false end
+  local group = groupOf(name)
+  local waiting, survivor = group.waiting, group.running
+  local outcome = cjson.encode({
+    into = survivor and survivor.id or id, status = 'FAILURE', isRevoked = true,
+    result = {exc_type = 'TaskRevokedError', exc_message = {'revoked'}, exc_module = 'celery.exceptions'},
+  })
+  local function revoke(each)
+    if each.mark then
+      leaveLine(group.key, each.mark)
+      unseatIfEmpty(group.key)
+      call('ZADD', setOf(each), digits(tonumber(call('ZSCORE', order, each.mark)) % RANK), each.mark)
+    end
+    addEnded(each, outcome)
+  end
+  if waiting then revoke(waiting) end
+  if survivor then
+    revoke(survivor)
+    cancel(survivor)
+    survivor.isRevoked, survivor.merged = true, digits(nextNumber())
+  end
+  group.waiting, group.running = nil, survivor and not survivor.mark and survivor or nil
+  settleGroup(name, group)
+  return true, survivor and survivor.id
+end
 local aside = base .. 'aside'
 local function placeOf(entry)
   if not entry.call then return tonumber(call('ZSCORE', order, entry.mark)) end
@@ -1027,6 +1135,17 @@ local function takeMerged(mayRun)
   removeMerged()
   return text
 end
+function lines.expedite(mark, id)
+  local entry = entryOf(mark)
+  lines.remove(mark)
+  entry.call, entry.score = nil, nextNumber()
+  keep(entry, id)
+  if not lines.expedited then
+    lines.expedited = {merged = digits(nextNumber())}
+    addEnded(lines.expedited, '')
+  end
+  call('ZADD', setOf(lines.expedited), digits(entry.score), entry.mark)
+end
 local function takeTurn(book, tag, mayRun)
   while passedCount < MOST_PASSED do
     local set, key, seatScore = nextSeat()
@@ -1036,6 +1155,10 @@ local function takeTurn(book, tag, mayRun)
     local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
+      if lines.isDiscarded and lines.isDiscarded(entry.text) then
+        call('ZADD', set, digits(seatScore), key)
+        return lines.remove(entry.mark)
+      end
       local isDue, roundEnd = isInRound(seatScore)
       if not isDue then state[roundEnd] = state.number end
       entry.score = tonumber(firstTwo[2])
@@ -1064,6 +1187,7 @@ function lines.take(book, tag, mayStart, mayRun)
   if text or not mayStart then return text, key end
   return takeTurn(book, tag, mayRun)
 end
+lines.hasRate = every > 0
 function lines.finish()
   sendWrites()
   for _, each in ipairs(passed) do call('ZADD', each[1], digits(each[3]), each[2]) end
@@ -1237,6 +1361,12 @@ UNIQUE_HEADER = "arpeggio_unique"
 MERGED_HEADER = "arpeggio_merged"
 MOST_MERGED_RESULT_BYTES = 8388608
 UNSHARED_ADVICE = "With keep: Last no older call runs after it, so read the result of that task"
+REPLACED_CALLS_HEADER = "arpeggio_replaced_calls"
+MERGED_INTO_FIELD = "merged_into"
+REVOKE_UNIQUE_COMMAND = "revoke_unique"
+SURVIVOR_POLL_MS = 1000
+MAX_WATCHED_CALLS = 10000
+MAX_COPIED_STATE_BYTES = 32768
 COPY_RESULTS_HEADER = "arpeggio_copy_results"
 COPY_RESULTS_TASK = "celery.accumulate"
 COPY_FIELD = "arpeggio_copy"
@@ -1483,6 +1613,71 @@ local function noteStarts(key, queue, time, book, tags)
     redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
+local function isoTimeMs(text)
+  if type(text) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(text, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
+  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
+  if not sign or tonumber(second) > 61 then return end
+  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
+  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
+  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
+  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
+end
+local function stampMembers(name, values)
+  local members = {}
+  for _, value in ipairs(type(values) == 'table' and values or {values}) do
+    local isExact = type(value) == 'string' or type(value) == 'number' and math.abs(value) < 1e14
+    if isExact then members[#members + 1] = '\n' .. cjson.encode({name, value}) end
+  end
+  return members
+end
+local function headersIn(text)
+  local isJson, message = pcall(cjson.decode, text)
+  message = isJson and type(message) == 'table' and (message[1] or message)
+  return type(message) == 'table' and type(message.headers) == 'table' and message.headers or {}
+end
+local function findValue(text, field, pattern)
+  local _, at = string.find(text, field, 1, true)
+  return at and string.match(text, pattern, at + 1)
+end
+local function taskIdIn(text)
+  local id = findValue(text, '"id":', '^%s*"([^"]*)"') or findValue(text, '"correlation_id":', '^%s*"([^"]*)"')
+  if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
+  return type(id) == 'string' and id
+end
+local function holdsRevoke(store, member, queue, wasScheduled)
+  local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', member))
+  if not revokedMs or revokedMs < store.nowMs - 604800000 then return false end
+  if revokedMs > store.nowMs - 10800000 or wasScheduled then return true end
+  return revokedMs > (tonumber(redis.call('HGET', store.prefix .. 'arp:idle-queues', queue)) or 0)
+end
+local function hasRevokedStamp(store, text, queue)
+  if not findValue(text, '"stamped_headers":', '^%s*%[%s*"') then return false end
+  local headers = headersIn(text)
+  if type(headers.stamped_headers) ~= 'table' or type(headers.stamps) ~= 'table' then return false end
+  for _, name in ipairs(headers.stamped_headers) do
+    for _, member in ipairs(stampMembers(name, headers.stamps[name])) do
+      if holdsRevoke(store, member, queue, type(headers.eta) == 'string') then return true end
+    end
+  end
+  return false
+end
+local function isRevokedMessage(store, text, queue, id)
+  id = id or taskIdIn(text)
+  if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'arp:marked', id) then return true end
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedStamp(store, text, queue))
+end
+local function recordDiscard(store, text, queue)
+  local key, id = store.prefix .. 'arp:discarded:' .. queue, taskIdIn(text)
+  if not id or not redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id) then return end
+  redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
+  redis.call('PEXPIRE', key, 604800000)
+end
+local function hasExpired(text, workerNowMs)
+  local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
+  local expiresMs = expires and isoTimeMs(expires)
+  return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
+end
 local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
@@ -1620,11 +1815,19 @@ local function noteCopyBegun(message)
   redis.call('EXPIRE', copiesKeyOf(message), COPIES_SECONDS)
 end
 local rules, marks, rest = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
-local function isPlain(message)
+local revoked = prefix .. 'arp:eta:revoked'
+local function revokesOf(hasMarks)
+  return {prefix = prefix, nowMs = serverTime()[1] * 1000 + serverTime()[2] / 1000, hasRevokes = true, hasMarks = hasMarks}
+end
+local hasRevokes
+local function isPlain(message, entry)
   if message.isAgain or message.sending then return false end
   local key = keyOf(message)
   local result = worker.resultIsLast and worker.results .. message.id or key
-  return redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key) == 0
+  local found = redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key, revoked)
+  if found ~= 1 then return found == 0 end
+  if hasRevokes == nil then hasRevokes = redis.call('EXISTS', revoked) == 1 end
+  return hasRevokes and not isRevokedMessage(revokesOf(false), entry, message.queue, message.id)
 end
 local function refusalOfFirst(message, state, keeper)
   local ofOlder = older.verdictOf(message)
@@ -1667,14 +1870,16 @@ local function takeWithCare(message, entry)
     local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
       or (not isInBook and refusalOfQueue(message.queue))
     if refusal then return refusal end
-    if not isInBook then
-      enter(message, entry)
-      noteStarts(rules, message.queue, serverTime(), book, {message.tag})
-    end
+    if not isInBook then enter(message, entry) end
     noteHeld(message)
     if message.isAgain then noteCopyBegun(message) end
   end
-  return {verdict = redis.call('ZSCORE', marks, message.id) and 'Withdrawn' or 'Run'}
+  if isRevokedMessage(revokesOf(true), entry, message.queue, message.id) then
+    recordDiscard(revokesOf(true), entry, message.queue)
+    return {verdict = 'Withdrawn'}
+  end
+  if not (isInBook or hasExpired(entry, request.nowMs)) then noteStarts(rules, message.queue, serverTime(), book, {message.tag}) end
+  return mayRun
 end
 local function noteLined(message)
   if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
@@ -1687,7 +1892,7 @@ for at, message in ipairs(request.messages) do
   elseif message.isLined then
     answers[at] = noteLined(message)
   else
-    answers[at] = (isPlain(message) and takePlain or takeWithCare)(message, ARGV[at + 2])
+    answers[at] = (isPlain(message, ARGV[at + 2]) and takePlain or takeWithCare)(message, ARGV[at + 2])
   end
 end
 for queue, count in pairs(taken) do countTaken(rules, queue, count) end
@@ -2276,6 +2481,71 @@ local function noteStarts(key, queue, time, book, tags)
     redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
+local function isoTimeMs(text)
+  if type(text) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(text, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
+  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
+  if not sign or tonumber(second) > 61 then return end
+  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
+  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
+  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
+  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
+end
+local function stampMembers(name, values)
+  local members = {}
+  for _, value in ipairs(type(values) == 'table' and values or {values}) do
+    local isExact = type(value) == 'string' or type(value) == 'number' and math.abs(value) < 1e14
+    if isExact then members[#members + 1] = '\n' .. cjson.encode({name, value}) end
+  end
+  return members
+end
+local function headersIn(text)
+  local isJson, message = pcall(cjson.decode, text)
+  message = isJson and type(message) == 'table' and (message[1] or message)
+  return type(message) == 'table' and type(message.headers) == 'table' and message.headers or {}
+end
+local function findValue(text, field, pattern)
+  local _, at = string.find(text, field, 1, true)
+  return at and string.match(text, pattern, at + 1)
+end
+local function taskIdIn(text)
+  local id = findValue(text, '"id":', '^%s*"([^"]*)"') or findValue(text, '"correlation_id":', '^%s*"([^"]*)"')
+  if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
+  return type(id) == 'string' and id
+end
+local function holdsRevoke(store, member, queue, wasScheduled)
+  local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', member))
+  if not revokedMs or revokedMs < store.nowMs - 604800000 then return false end
+  if revokedMs > store.nowMs - 10800000 or wasScheduled then return true end
+  return revokedMs > (tonumber(redis.call('HGET', store.prefix .. 'arp:idle-queues', queue)) or 0)
+end
+local function hasRevokedStamp(store, text, queue)
+  if not findValue(text, '"stamped_headers":', '^%s*%[%s*"') then return false end
+  local headers = headersIn(text)
+  if type(headers.stamped_headers) ~= 'table' or type(headers.stamps) ~= 'table' then return false end
+  for _, name in ipairs(headers.stamped_headers) do
+    for _, member in ipairs(stampMembers(name, headers.stamps[name])) do
+      if holdsRevoke(store, member, queue, type(headers.eta) == 'string') then return true end
+    end
+  end
+  return false
+end
+local function isRevokedMessage(store, text, queue, id)
+  id = id or taskIdIn(text)
+  if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'arp:marked', id) then return true end
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedStamp(store, text, queue))
+end
+local function recordDiscard(store, text, queue)
+  local key, id = store.prefix .. 'arp:discarded:' .. queue, taskIdIn(text)
+  if not id or not redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id) then return end
+  redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
+  redis.call('PEXPIRE', key, 604800000)
+end
+local function hasExpired(text, workerNowMs)
+  local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
+  local expiresMs = expires and isoTimeMs(expires)
+  return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
+end
 local book, index = KEYS[1], KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local first, most, atWork = request.first, request.most, request.atWork
@@ -2285,11 +2555,18 @@ local function note(name, fact)
   facts[name] = facts[name] or {}
   table.insert(facts[name], fact)
 end
-local isPlain = redis.call('EXISTS', worker.marks, worker.rest, worker.deaths, worker.rules, worker.void) == 0
-local function has(key) return not isPlain and redis.call('EXISTS', key) == 1 end
-local hasMarks, hasDeaths, hasRules = has(worker.marks), has(worker.deaths), has(worker.rules)
+local revokedKey = worker.lists .. 'arp:eta:revoked'
+local unfound = redis.call('EXISTS', worker.rules, revokedKey, worker.marks, worker.deaths, worker.rest, worker.void)
+local function has(key)
+  local exists = unfound > 0 and redis.call('EXISTS', key) == 1
+  if exists then unfound = unfound - 1 end
+  return exists
+end
+local hasRules = has(worker.rules)
+local revokes = {prefix = worker.lists, hasRevokes = has(revokedKey), hasMarks = has(worker.marks)}
+local mayBeRevoked, hasDeaths = revokes.hasRevokes or revokes.hasMarks, has(worker.deaths)
 if has(worker.rest) then most, facts.rests = 0, true end
-if not isPlain and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
+if unfound > 0 and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
 for _, tag in ipairs(request.ended or {}) do
   if type(redis.pcall('HDEL', book, tag)) == 'table' then facts.keepsEnded = true else redis.call('ZREM', index, tag) end
 end
@@ -2332,11 +2609,13 @@ local function lookIntoLines(queue)
   placeLines(queue, 0)
 end
 for q, name in ipairs(request.queues) do
-  local queue = {name = name, number = q - 1, waiting = 0, tags = {}, merged = 0}
+  local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
   queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
   if hasKeyRules(queue.rule) then lookIntoLines(queue) else lookIntoLists(queue) end
+  queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.lines and queue.lines.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
+revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
 if isAnyFilled then redis.call('HLEN', book) end
 local function roomLeft()
   if worker.mostBytes and bytes >= worker.mostBytes then return 0 end
@@ -2359,10 +2638,19 @@ local function isObject(text)
   if byte(text, 1) == 123 and byte(text, -1) == 125 then return true end
   return string.find(text, '^%s*{') and string.find(text, '}%s*$', -100)
 end
-local function isWithdrawn(text)
-  local at = string.find(text, '"id":', 1, true)
-  local id = at and string.match(text, '^"id":%s*"([^"]*)"', at)
-  return id and redis.call('ZSCORE', worker.marks, id)
+local function discardReason(queue, text)
+  if not (mayBeRevoked or queue.hasRate) then return end
+  if queue.checkedText ~= text then
+    queue.checkedText = text
+    queue.reason = mayBeRevoked and isRevokedMessage(revokes, text, queue.name) and 'Revoked'
+      or queue.hasRate and hasExpired(text, request.nowMs) and 'Expired'
+  end
+  return queue.reason
+end
+local function mayDiscardNext(list)
+  local queue = list.queue
+  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or roomLeft() <= 0 or string.byte(queue.rule or '1') == 49 then return false end
+  return discardReason(queue, redis.call('LINDEX', list.key, -1) or '')
 end
 local function nextTag(queue)
   if not queue.tagHead then queue.tagHead, queue.entryEnd = worker.tagHead .. queue.name, ', "", ' .. cjson.encode(queue.name) .. ']' end
@@ -2372,8 +2660,12 @@ local function take(list, text, tag, isMerged)
   local queue, at = list.queue, #entries
   entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson.encode(text)) .. queue.entryEnd
   scores[at + 1], scores[at + 2] = time[1], tag
-  if isMerged then queue.merged = queue.merged + 1 else queue.tags[#queue.tags + 1] = tag end
-  if hasMarks and isWithdrawn(text) then note('withdrawn', taken) end
+  local reason = discardReason(queue, text)
+  if isMerged or reason then queue.uncounted = queue.uncounted + 1 else queue.tags[#queue.tags + 1] = tag end
+  if reason == 'Revoked' then
+    note('withdrawn', taken)
+    recordDiscard(revokes, text, queue.name)
+  end
   answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
   taken, bytes = taken + 1, bytes + #text
   if at >= 998 then enterInBook() end
@@ -2445,6 +2737,7 @@ local MOST_MERGED_BYTES = 4 * 1024 * 1024
 local function takeFromLines(list, share)
   local before = taken
   local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
+  if mayBeRevoked or list.queue.hasRate then list.lines.isDiscarded = function(text) return discardReason(list.queue, text) end end
   while not list.isClosed and taken - before < share and roomLeft() > 0 do
     local tag = nextTag(list.queue)
     local text, key = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
@@ -2462,6 +2755,7 @@ local function takeFrom(list, share)
   local before = taken
   while not list.isClosed do
     local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
+    if count <= 0 and taken - before < share and mayDiscardNext(list) then count = 1 end
     if count <= 0 then break end
     local texts = redis.call('RPOP', list.key, count) or {}
     list.left = #texts < count and 0 or list.left - count
@@ -2492,8 +2786,9 @@ if isAnyFilled then
 end
 if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end
 for _, queue in ipairs(queues) do
-  local hasMessages, isOpen, hasMerged, rule, lines = queue.waiting > #queue.tags, true, false, queue.rule, queue.lines
-  if #queue.tags + queue.merged > 0 then countTaken(worker.rules, queue.name, #queue.tags + queue.merged) end
+  local takenCount = #queue.tags + queue.uncounted
+  local hasMessages, isOpen, hasMerged, rule, lines = queue.waiting > takenCount, true, false, queue.rule, queue.lines
+  if takenCount > 0 then countTaken(worker.rules, queue.name, takenCount) end
   if lines then
     lines.finish()
     hasMessages, hasMerged = lines.hasTurns(), lines.hasMerged()
@@ -2507,7 +2802,7 @@ for _, queue in ipairs(queues) do
     local weight = tonumber(string.match(rule, '^%d+ %d+ %d+ (%d+)'))
     if count < math.huge then note('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
     if weight then note('weights', {queue = queue.name, weight = weight}) end
-    isOpen = count > 0
+    isOpen = count > 0 or (not lines and queue.uncounted > 0)
   end
   local hasMore = (hasMessages and isOpen) or hasMerged
   if hasMore and taken > 0 then facts.hasMore = true end
@@ -2555,7 +2850,7 @@ local name, queue = string.match(header, '^(%x+) (.+)')
 if not name then return 'Done' end
 local base = prefix .. 'arp:lines:' .. queue .. '$'
 local group = cjson.decode(redis.call('HGET', base .. 'calls', name) or '{}')
-local alone = not group.waiting and not group.family and group.running
+local alone = how ~= 'Replaced' and how ~= 'Cancelled' and not group.waiting and not group.family and group.running
 local isAlone = alone and alone.id == id and not alone.mark
 if isAlone and redis.call('EXISTS', base .. 'merged$' .. alone.merged, base .. 'family$' .. name) == 0 then
   redis.call('HDEL', base .. 'calls', name)
@@ -2563,11 +2858,50 @@ if isAlone and redis.call('EXISTS', base .. 'merged$' .. alone.merged, base .. '
   return 'Done'
 end
 local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
-if how == 'Gone' then outcome = false end
-if lines.endSurvivor(name, id, outcome, how == 'Unshared') then return 'Wanted' end
+if how == 'Gone' or group.running and group.running.isCancelled then outcome = false end
+if how == 'Replaced' then
+  lines.noteReplaced(name, id)
+elseif how == 'Cancelled' then
+  lines.noteCancelled(name, id)
+elseif lines.endSurvivor(name, id, outcome, how == 'Unshared') then
+  return 'Wanted'
+end
 lines.close()
 if lines.count() > 0 then ring(prefix .. 'arp:bell:' .. queue) end
 return 'Done'
+"""
+POLL_SURVIVOR_LUA = r"""""" + _OPEN_LINES_LUA + r"""local prefix, header, id, activity = unpack(ARGV)
+local name, queue = string.match(header, '^(%x+) (.+)')
+local base = name and prefix .. 'arp:lines:' .. queue .. '$'
+local group = cjson.decode(name and redis.call('HGET', base .. 'calls', name) or '{}')
+local survivor = group.running
+if not survivor or survivor.id ~= id then return '{"status":"Ended"}' end
+local poll = {status = survivor.isRevoked and 'Revoked' or survivor.book and 'Running' or 'Away', replacedAt = survivor.replacedAt}
+if survivor.isReplaced or redis.call('EXISTS', base .. 'merged$' .. survivor.merged) == 1 then
+  local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
+  poll.merged = lines.pollSurvivor(name, group, activity == 'Active')
+  lines.close()
+end
+return cjson.encode(poll)
+"""
+REVOKE_UNIQUE_LUA = r"""""" + _OPEN_LINES_LUA + r"""local ANSWER_TTL_MS = 10000
+local prefix, id = ARGV[1], ARGV[2]
+local answerKey = prefix .. 'arp:lines:' .. '$revoked$' .. id
+local survivor = redis.call('GET', answerKey)
+if not survivor then
+  for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'arp:lined')) do
+    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
+    local isFound, runningId = lines.revokeGroup(id)
+    if isFound then
+      survivor = runningId
+      lines.close()
+      ring(prefix .. 'arp:bell:' .. queue)
+      break
+    end
+  end
+  redis.call('SET', answerKey, survivor or id, 'PX', ANSWER_TTL_MS)
+end
+return survivor and survivor ~= id and {id, survivor} or {id}
 """
 COUNT_JOINED_LUA = r"""
 local before = redis.call('HGET', KEYS[1], ARGV[2])
@@ -2637,6 +2971,15 @@ for _, key in ipairs(KEYS) do
   if ARGV[2] == '0' then redis.call('SET', key, ARGV[1]) else redis.call('SETEX', key, ARGV[2], ARGV[1]) end
 end
 redis.call('PUBLISH', KEYS[1], ARGV[1])
+"""
+STORE_IF_UNCHANGED_LUA = r"""
+for at, key in ipairs(KEYS) do
+  local text = ARGV[at * 2 + 1]
+  if redis.sha1hex(redis.call('GET', key) or '') == ARGV[at * 2] then
+    if ARGV[1] == '0' then redis.call('SET', key, text) else redis.call('SETEX', key, ARGV[1], text) end
+    redis.call('PUBLISH', key, text)
+  end
+end
 """
 
 # Messages that wait for their eta (io/brokers/redis/schedule-script.ts)
@@ -2709,16 +3052,95 @@ local function isRevoked(id)
   return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
 end
 
+local function markRevoked(prefix, id, time)
+  redis.call('ZREMRANGEBYSCORE', prefix .. 'arp:marked', '-inf', time[1] - 604800)
+  redis.call('ZADD', prefix .. 'arp:marked', 'NX', time[1] .. '.5', id)
+  redis.call('EXPIRE', prefix .. 'arp:marked', 604800)
+end
+
+local function isoTimeMs(text)
+  if type(text) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(text, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
+  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
+  if not sign or tonumber(second) > 61 then return end
+  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
+  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
+  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
+  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
+end
+local function stampMembers(name, values)
+  local members = {}
+  for _, value in ipairs(type(values) == 'table' and values or {values}) do
+    local isExact = type(value) == 'string' or type(value) == 'number' and math.abs(value) < 1e14
+    if isExact then members[#members + 1] = '\n' .. cjson.encode({name, value}) end
+  end
+  return members
+end
+local function headersIn(text)
+  local isJson, message = pcall(cjson.decode, text)
+  message = isJson and type(message) == 'table' and (message[1] or message)
+  return type(message) == 'table' and type(message.headers) == 'table' and message.headers or {}
+end
+local function findValue(text, field, pattern)
+  local _, at = string.find(text, field, 1, true)
+  return at and string.match(text, pattern, at + 1)
+end
+local function taskIdIn(text)
+  local id = findValue(text, '"id":', '^%s*"([^"]*)"') or findValue(text, '"correlation_id":', '^%s*"([^"]*)"')
+  if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
+  return type(id) == 'string' and id
+end
+local function holdsRevoke(store, member, queue, wasScheduled)
+  local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', member))
+  if not revokedMs or revokedMs < store.nowMs - 604800000 then return false end
+  if revokedMs > store.nowMs - 10800000 or wasScheduled then return true end
+  return revokedMs > (tonumber(redis.call('HGET', store.prefix .. 'arp:idle-queues', queue)) or 0)
+end
+local function hasRevokedStamp(store, text, queue)
+  if not findValue(text, '"stamped_headers":', '^%s*%[%s*"') then return false end
+  local headers = headersIn(text)
+  if type(headers.stamped_headers) ~= 'table' or type(headers.stamps) ~= 'table' then return false end
+  for _, name in ipairs(headers.stamped_headers) do
+    for _, member in ipairs(stampMembers(name, headers.stamps[name])) do
+      if holdsRevoke(store, member, queue, type(headers.eta) == 'string') then return true end
+    end
+  end
+  return false
+end
+local function isRevokedMessage(store, text, queue, id)
+  id = id or taskIdIn(text)
+  if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'arp:marked', id) then return true end
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedStamp(store, text, queue))
+end
+local function recordDiscard(store, text, queue)
+  local key, id = store.prefix .. 'arp:discarded:' .. queue, taskIdIn(text)
+  if not id or not redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id) then return end
+  redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
+  redis.call('PEXPIRE', key, 604800000)
+end
+local function hasExpired(text, workerNowMs)
+  local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
+  local expiresMs = expires and isoTimeMs(expires)
+  return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
+end
+
 local operations = {}
+
+local function limitRevokes()
+  redis.call('ZREMRANGEBYRANK', revoked, 0, -50001)
+  redis.call('PEXPIRE', revoked, 604800000)
+end
 
 -- The two keys of the worker's books, then for each message: queue, list, id, copy, tag (empty if it is not in the
 -- books), milliseconds until it is due, text. Returns a verdict for each.
 function operations.store()
   local books, index, verdicts = ARGV[3], ARGV[4], {}
+  local revokes = {prefix = prefix, nowMs = now, hasRevokes = true, hasMarks = true}
   for i = 5, #ARGV, 7 do
     local queue, list, id, copy, tag, delayMs, text = unpack(ARGV, i, i + 6)
-    local verdict = isRevoked(id) and 'Revoked' or isOff(queue) and 'Off' or 'Stored'
+    local verdict = isRevokedMessage(revokes, text, queue, id) and 'Revoked' or isOff(queue) and 'Off' or 'Stored'
     verdicts[#verdicts + 1] = verdict
+    if verdict == 'Revoked' then recordDiscard(revokes, text, queue) end
     if verdict == 'Stored' then
       local wasHeld = tag ~= '' and redis.call('HDEL', books, tag) == 1
       if wasHeld then
@@ -2790,7 +3212,7 @@ function operations.confirm()
   end
 end
 
--- The ids. Their messages are marked and due at once: only a worker can call errbacks and tell a chord.
+-- The ids, which are stored. Their messages here are marked and due at once: only a worker can call errbacks and tell a chord.
 function operations.revoke()
   -- The operator and every worker hear the same request. If it is long, one of them does the work.
   local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\n', 3))
@@ -2799,14 +3221,22 @@ function operations.revoke()
     redis.call('ZADD', revoked, whole(now), ARGV[i])
     for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
       local mark, queue = placeIn(name)
-      redis.call('ZADD', marked, time[1], ARGV[i])
-      redis.call('EXPIRE', marked, 604800)
+      markRevoked(prefix, ARGV[i], time)
       redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, mark)
       noteFirst(queue)
     end
   end
-  redis.call('ZREMRANGEBYRANK', revoked, 0, -50001)
-  redis.call('PEXPIRE', revoked, 10800000)
+  limitRevokes()
+end
+
+-- The JSON of the argument of revoke_by_stamped_headers: values by the name of the stamp, or a list of 'name=value'.
+function operations.revokeStamps()
+  local stamps = cjson.decode(ARGV[3])
+  for name, values in pairs(type(stamps) == 'table' and stamps or {}) do
+    if type(name) == 'number' then name, values = string.match(tostring(values), '^([^=]*)=([^=]*)') end
+    for _, member in ipairs(stampMembers(name, values)) do redis.call('ZADD', revoked, whole(now), member) end
+  end
+  limitRevokes()
 end
 
 -- The ids. Returns those that have a message here, in any queue: a retry may name another one.

@@ -16,7 +16,14 @@ import { markLength } from '#core/queue-contents/content-name.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
 import { ignoredHeaders } from '#core/traffic/ignored-headers.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
-import { BELL_BYTES, BrokerKeys, MESSAGES_A_CALL, REVOKED_MS } from '#io/brokers/broker-keys.ts';
+import {
+  BELL_BYTES,
+  BrokerKeys,
+  MARKED_SECONDS,
+  MAX_REVOKE_AGE_MS,
+  MESSAGES_A_CALL,
+  REVOKED_MS,
+} from '#io/brokers/broker-keys.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#io/brokers/redis/list-contents.ts';
 import { ROOT } from '../command.ts';
 
@@ -50,6 +57,9 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   countKeys: 'io/brokers/key-lines/count-keys.lua',
   findCycles: 'io/brokers/key-lines/find-cycles.lua',
   scheduleFunctions: 'io/brokers/redis/schedule-functions.lua',
+  markRevoked: 'io/brokers/revokes/mark-revoked.lua',
+  discards: 'io/brokers/revokes/discards.lua',
+  expireRevokes: 'io/brokers/revokes/expire-revokes.lua',
   tendLines: 'io/brokers/key-lines/tend-lines.lua',
   linesById: 'io/brokers/key-lines/by-id.lua',
   unpark: 'io/brokers/rabbitmq/parking/unpark.lua',
@@ -83,6 +93,11 @@ const constants: Readonly<Record<string, number | string>> = {
   ...{ YIELDED_HEADER: yieldedHeader, UNBEGUN_HEADER: unbegunHeader, DEATHS_HEADER: deathsHeader },
   ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },
   ...{ WISHES_KEY: keys.wishes, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
+  MARKED_SECONDS,
+  MAX_REVOKE_AGE_MS,
+  REVOKED_KEY: keys.revoked,
+  IDLE_QUEUES_KEY: keys.idleQueues,
+  DISCARDED_KEY: keys.discarded(''),
   ...{ LOG_NAMESPACE_BYTES: logLimits.namespaceBytes, LOG_AGE_MS: logLimits.ageMs },
   REPLACED_CALLS_HEADER: replacedCallsHeader,
   REPLACEMENT_LEASE_MS,

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
+import { revokeRequest } from '#core/celery/control-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { parseConnection } from '#core/connection/connection.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
@@ -131,7 +132,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisOfFile, ur
     const { broker, claim, later, releaseUntil } = await lab();
     await later('ab');
     await later('a');
-    await broker.schedule.revoke(['a', 'early']);
+    await broker.schedule.storeRevoke(revokeRequest(['a', 'early'], false));
     await releaseUntil({ waiting: 1, taken: 0, scheduled: 1 });
     const delivery = await claim();
     expect([messageId(delivery.text), delivery.isWithdrawn]).toEqual(['a', true]);

@@ -64,12 +64,13 @@ export class EarlyMessages {
     return storing;
   }
 
-  /** The operator does the same. Either is enough. */
+  /** Stores a revoke. The operator does the same. Either is enough. */
   revoke(ids: readonly string[]): void {
     const { schedule, ports } = this.#options;
     schedule.revoke(ids).then(
       () => this.#timer.within(0),
-      (error: unknown) => ports.log.warn({ err: error }, 'the schedule could not be told about revoked tasks'),
+      (error: unknown) =>
+        ports.log.warn({ err: error }, 'a revoke could not be stored; a worker that starts later may run the task'),
     );
   }
 

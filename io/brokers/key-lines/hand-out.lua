@@ -27,6 +27,20 @@ local function takeMerged(mayRun)
   return text
 end
 
+-- Takes a message out of its line or its group, and hands it out like a merged one: at once, and counted by no limit.
+-- The caller must make sure that no worker runs it.
+function lines.expedite(mark, id)
+  local entry = entryOf(mark)
+  lines.remove(mark)
+  entry.call, entry.score = nil, nextNumber()
+  keep(entry, id)
+  if not lines.expedited then
+    lines.expedited = {merged = digits(nextNumber())}
+    addEnded(lines.expedited, '')
+  end
+  call('ZADD', setOf(lines.expedited), digits(entry.score), entry.mark)
+end
+
 local function takeTurn(book, tag, mayRun)
   while passedCount < MOST_PASSED do
     local set, key, seatScore = nextSeat()
@@ -36,6 +50,11 @@ local function takeTurn(book, tag, mayRun)
     local firstTwo = call('ZRANGE', lineOf(key), at == 0 and '0' or at, at == 0 and '1' or at + 1, 'WITHSCORES')
     local entry = firstTwo[1] and not isHeldBack(key) and entryOf(firstTwo[1])
     if entry and mayRun(entry.text) then
+      if lines.isDiscarded and lines.isDiscarded(entry.text) then
+        -- It costs its key no turn, no permit and no start.
+        call('ZADD', set, digits(seatScore), key)
+        return lines.remove(entry.mark)
+      end
       local isDue, roundEnd = isInRound(seatScore)
       if not isDue then state[roundEnd] = state.number end
       entry.score = tonumber(firstTwo[2])
@@ -55,8 +74,9 @@ local function takeTurn(book, tag, mayRun)
   end
 end
 
--- The text of the next message, which the caller enters into its book under this tag, and its key unless it was merged.
--- Without `mayStart` only merged ones come, for which no limit counts. `mayRun` judges each text first.
+-- The text of the next message, which the caller enters into its book under this tag, and its key if it will run.
+-- Without `mayStart` only merged ones come, for which no limit counts. `mayRun` judges each text first. The caller may set
+-- `lines.isDiscarded` to a function that says whether the worker will discard a text.
 function lines.take(book, tag, mayStart, mayRun)
   if not lines.isOpen or lines.isPaused then return end
   local mergedMs = now - state.mergedSince
@@ -67,6 +87,8 @@ function lines.take(book, tag, mayStart, mayRun)
   if text or not mayStart then return text, key end
   return takeTurn(book, tag, mayRun)
 end
+
+lines.hasRate = every > 0
 
 function lines.finish()
   sendWrites()

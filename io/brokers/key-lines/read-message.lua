@@ -120,18 +120,9 @@ local function keyOf(message, rule)
   return '=' .. string.gsub(string.sub(text, 1, MOST_KEY_BYTES / 2), '[\192-\255][\128-\191]*$', '') .. '…' .. redis.sha1hex(text)
 end
 
--- In milliseconds. Nil for none, and for a time without a zone, which only the application can read.
-local function etaOf(headers)
-  if type(headers.eta) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(headers.eta, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
-  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
-  if not sign or tonumber(second) > 61 then return end
-  -- Years that begin in March have their leap day last.
-  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
-  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
-  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
-  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
-end
+--include ../iso-time.lua
+
+local function etaOf(headers) return isoTimeMs(headers.eta) end
 
 -- A Workflow sends each attempt with a new id, whose last digits count it (`core/base/task-id.ts`).
 local function isLaterAttempt(headers)

@@ -1,5 +1,7 @@
-import { revokedIds } from '#core/celery/control-message.ts';
+import { isRevoke } from '#core/celery/control-message.ts';
+import type { QueueLists } from '../redis/queue-lists.ts';
 import { RedisSchedule, type RedisScheduleOptions } from '../redis/redis-schedule.ts';
+import { revokesOnRedis } from '../revokes/redis-revokes.ts';
 import type { OperatorSchedule } from '../schedule.ts';
 import type { AmqpTransport } from './amqp-transport.ts';
 import { RabbitControl } from './rabbit-control.ts';
@@ -8,6 +10,7 @@ import { sendDueBy } from './send-due.ts';
 
 export interface RabbitScheduleOptions extends Omit<RedisScheduleOptions, 'sendDue'> {
   readonly transport: Pick<AmqpTransport, 'channel' | 'tap' | 'publish'>;
+  readonly lists: QueueLists;
   readonly resultPrefix?: string | undefined;
   /** Sends messages, and makes a missing queue as its TaskQueue wants it. */
   readonly queues: Pick<AmqpTransport, 'publish' | 'prepare'>;
@@ -18,16 +21,16 @@ export function scheduleOnRabbit({ transport, queues, ...redis }: RabbitSchedule
   const schedule = new RedisSchedule({ ...redis, sendDue: sendDueBy(queues) });
   return {
     releaseAll: () => schedule.releaseAll(),
-    revoke: (ids) => schedule.revoke(ids),
+    ...revokesOnRedis(schedule, redis),
     sampleEtas: (queue) => sampleEtasOnRabbit({ ...redis, transport }, queue),
     upcoming: (queue, withinMs) => schedule.upcoming(queue, withinMs),
     turn: (queue, isOn) => schedule.turn(queue, isOn),
-    hearRevokes: (revoked) => {
+    hearRevokes: (heard) => {
       const control = new RabbitControl({ transport, isUnnamed: true });
       // If the account may not listen, only workers record revocations.
       control
         .listen('operator@arpeggio', (request) => {
-          if (request.method === 'revoke' || request.method === 'terminate') revoked(revokedIds(request));
+          if (isRevoke(request)) heard(request);
         })
         .catch(() => undefined);
       return () => void control.close();

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { revokedIds, terminates } from '#core/celery/control-message.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { JoinedCalls } from '../../redis/joined-calls.ts';
 import { redisScript } from '../../redis/redis-script.ts';
@@ -149,7 +150,10 @@ export class RedisCanvases implements CanvasBroker {
   }
 
   hearRevokes(revoked: RevokeListener): Promise<void> {
-    return hearRevokesBy(this.#control, revoked);
+    return hearRevokesBy(this.#control, (request) => {
+      const ids = revokedIds(request);
+      if (ids.length > 0) revoked(ids, terminates(request));
+    });
   }
 
   revokedBefore(revoked: (ids: readonly string[]) => void): Promise<void> {

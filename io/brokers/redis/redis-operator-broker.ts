@@ -5,6 +5,7 @@ import { BrokerKeys } from '../broker-keys.ts';
 import { isOwnBook } from '../celery-book.ts';
 import { RedisLines } from '../key-lines/redis-lines.ts';
 import type { BrokerTraits, OperatorBroker } from '../operator-broker.ts';
+import { revokesOnRedis } from '../revokes/redis-revokes.ts';
 import type { OperatorSchedule } from '../schedule.ts';
 import { answered } from './answered.ts';
 import { CeleryHoldings } from './celery-holdings.ts';
@@ -130,14 +131,14 @@ function scheduleOnRedis(
 ): OperatorSchedule {
   return {
     releaseAll: () => schedule.releaseAll(),
-    revoke: (ids) => schedule.revoke(ids),
+    ...revokesOnRedis(schedule, { client: options.client, prefix: options.prefix, lists }),
     sampleEtas: async (queue) => sampleEtasIn(options.client, await lists.filledListsOf(queue)),
     upcoming: (queue, withinMs) => schedule.upcoming(queue, withinMs),
     turn: (queue, isOn) => schedule.turn(queue, isOn),
-    hearRevokes: (revoked) => {
+    hearRevokes: (heard) => {
       const control = new RedisControl(options);
       // If the account may not listen, only workers record revocations.
-      hearRevokesBy(control, revoked).catch(() => undefined);
+      hearRevokesBy(control, heard).catch(() => undefined);
       return () => control.close();
     },
   };

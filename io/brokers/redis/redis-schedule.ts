@@ -72,6 +72,11 @@ export class RedisSchedule implements WorkerSchedule {
     await this.#runInParts('revoke', ids);
   }
 
+  /** `stamps` is the JSON of the argument of `revoke_by_stamped_headers`. */
+  async revokeStamps(stamps: string): Promise<void> {
+    await this.#run('revokeStamps', [stamps]);
+  }
+
   listFor(nodename: string, queues: readonly string[]): Promise<readonly string[]> {
     return this.#run('inspect', [nodename, ...queues]);
   }

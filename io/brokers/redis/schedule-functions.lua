@@ -7,7 +7,7 @@
 -- - `names`, a sorted set in the order of text: `<id>\n<copy>\n<mark>\n<queue>`, where the first two are JSON
 -- - `queues`, a sorted set: the queues that have messages, by the time of their first
 -- - `off`, a set: the queues without a schedule
--- - `revoked`, a sorted set: ids that were revoked recently, by that time
+-- - `revoked`, a sorted set: see `revokes/discards.lua`
 
 local base, marked, rules = prefix .. 'SCHEDULE_KEY', prefix .. 'MARKED_KEY', prefix .. 'RULES_KEY'
 local names, queues, off, revoked = base .. 'names', base .. 'queues', base .. 'off', base .. 'revoked'

@@ -1,5 +1,5 @@
-import { BrokerKeys, MARKED_SECONDS, MESSAGES_A_CALL, REVOKED_MS } from '../broker-keys.ts';
-import { ringLua, scheduleFunctionsLua } from '../lua-scripts.ts';
+import { BrokerKeys, MAX_REVOKE_AGE_MS, MESSAGES_A_CALL } from '../broker-keys.ts';
+import { discardsLua, markRevokedLua, ringLua, scheduleFunctionsLua } from '../lua-scripts.ts';
 
 /** One call stops after about so many bytes. */
 const BYTES_A_CALL = 2 * 1024 * 1024;
@@ -23,17 +23,24 @@ const keys = new BrokerKeys('');
  * Two messages with the same id and the same `copy` are one. A message without a list belongs to RabbitMQ: `release` lends
  * it to the caller, who sends it and then calls `confirm`.
  */
-export const scheduleScript = `${ringLua}local prefix = ARGV[1]${scheduleFunctionsLua}
+export const scheduleScript = `${ringLua}local prefix = ARGV[1]${scheduleFunctionsLua}${markRevokedLua}${discardsLua}
 local operations = {}
+
+local function limitRevokes()
+  redis.call('ZREMRANGEBYRANK', revoked, 0, -${MOST_REVOKED + 1})
+  redis.call('PEXPIRE', revoked, ${MAX_REVOKE_AGE_MS})
+end
 
 -- The two keys of the worker's books, then for each message: queue, list, id, copy, tag (empty if it is not in the
 -- books), milliseconds until it is due, text. Returns a verdict for each.
 function operations.store()
   local books, index, verdicts = ARGV[3], ARGV[4], {}
+  local revokes = {prefix = prefix, nowMs = now, hasRevokes = true, hasMarks = true}
   for i = 5, #ARGV, 7 do
     local queue, list, id, copy, tag, delayMs, text = unpack(ARGV, i, i + 6)
-    local verdict = isRevoked(id) and 'Revoked' or isOff(queue) and 'Off' or 'Stored'
+    local verdict = isRevokedMessage(revokes, text, queue, id) and 'Revoked' or isOff(queue) and 'Off' or 'Stored'
     verdicts[#verdicts + 1] = verdict
+    if verdict == 'Revoked' then recordDiscard(revokes, text, queue) end
     if verdict == 'Stored' then
       local wasHeld = tag ~= '' and redis.call('HDEL', books, tag) == 1
       if wasHeld then
@@ -105,7 +112,7 @@ function operations.confirm()
   end
 end
 
--- The ids. Their messages are marked and due at once: only a worker can call errbacks and tell a chord.
+-- The ids, which are stored. Their messages here are marked and due at once: only a worker can call errbacks and tell a chord.
 function operations.revoke()
   -- The operator and every worker hear the same request. If it is long, one of them does the work.
   local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\\n', 3))
@@ -114,14 +121,22 @@ function operations.revoke()
     redis.call('ZADD', revoked, whole(now), ARGV[i])
     for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
       local mark, queue = placeIn(name)
-      redis.call('ZADD', marked, time[1], ARGV[i])
-      redis.call('EXPIRE', marked, ${MARKED_SECONDS})
+      markRevoked(prefix, ARGV[i], time)
       redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, mark)
       noteFirst(queue)
     end
   end
-  redis.call('ZREMRANGEBYRANK', revoked, 0, -${MOST_REVOKED + 1})
-  redis.call('PEXPIRE', revoked, ${REVOKED_MS})
+  limitRevokes()
+end
+
+-- The JSON of the argument of revoke_by_stamped_headers: values by the name of the stamp, or a list of 'name=value'.
+function operations.revokeStamps()
+  local stamps = cjson.decode(ARGV[3])
+  for name, values in pairs(type(stamps) == 'table' and stamps or {}) do
+    if type(name) == 'number' then name, values = string.match(tostring(values), '^([^=]*)=([^=]*)') end
+    for _, member in ipairs(stampMembers(name, values)) do redis.call('ZADD', revoked, whole(now), member) end
+  end
+  limitRevokes()
 end
 
 -- The ids. Returns those that have a message here, in any queue: a retry may name another one.

@@ -1,4 +1,4 @@
-"""Lets `revoke` and `inspect scheduled` reach the messages in the schedule."""
+"""Stores the revokes that this worker hears, and lets `inspect scheduled` reach the messages in the schedule."""
 
 from __future__ import annotations
 
@@ -29,18 +29,22 @@ class RemoteControl:
         self, handle: Callable[..., Any], node: Node, method: str, arguments: dict[str, Any] | None = None
     ) -> Any:
         answer, given = handle(node, method, arguments), arguments or {}
-        if method in ('revoke', 'terminate'):
-            self._revoke(given.get('task_id') or [])
+        if method in ('revoke', 'terminate', 'revoke_by_stamped_headers'):
+            self._store_revoke(method, given)
         if method in ('scheduled', 'dump_schedule') and not given.get(HELD_ONLY_ARGUMENT):
             return [*answer, *(_shown(text, node.hostname) for text in self._schedule.texts_for(node.hostname))]
         return answer
 
-    def _revoke(self, ids: str | list[str]) -> None:
+    def _store_revoke(self, method: str, arguments: dict[str, Any]) -> None:
         """The operator does the same. Either is enough."""
+        ids = arguments.get('task_id') or []
         try:
-            self._schedule.revoke([ids] if isinstance(ids, str) else ids)
+            if method == 'revoke_by_stamped_headers':
+                self._schedule.revoke_stamps(arguments.get('headers'))
+            else:
+                self._schedule.revoke([ids] if isinstance(ids, str) else ids)
         except REDIS_ERRORS as error:
-            log(f'the schedule could not be told about revoked tasks: {error}')
+            log(f'a revoke could not be stored; a worker that starts later may run the task: {error}')
 
 
 def _shown(text: bytes, node_name: str) -> dict[str, Any]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 import math
 import threading
 import time
@@ -62,6 +63,10 @@ class Schedule:
         for at in range(0, len(ids), IDS_A_CALL):
             self._call('revoke', *ids[at : at + IDS_A_CALL])
         self._look_within(0)
+
+    def revoke_stamps(self, stamps: object) -> None:
+        """`stamps` is the argument of `revoke_by_stamped_headers`."""
+        self._call('revokeStamps', json.dumps(stamps, default=str))
 
     def texts_for(self, node_name: str) -> list[bytes]:
         """The first messages of those queues about which no other worker is answering a client."""

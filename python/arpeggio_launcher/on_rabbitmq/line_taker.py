@@ -113,8 +113,6 @@ class LineTaker:
                 log(f'tasks wait, because the Redis of the results does not answer: {error}')
             return
         self._errors = 0
-        if 'withdrawn' in facts:
-            self._orders.has_withdrawn = True  # The next report would say so too late for these messages.
         if not self._alarm.is_closed:
             self._plan(queues, messages, facts)
         self._deliver(messages)

@@ -212,8 +212,9 @@ class MessageBooks:
             held.is_returned = not is_kept
 
     def _ask_to_take(self, asked: dict[str, Any], entry: str) -> dict[str, Any]:
+        now_ms = int(time.time() * 1000)
         try:
-            answers: list[dict[str, Any]] = json.loads(self._run(self._take, [asked], [entry]))
+            answers: list[dict[str, Any]] = json.loads(self._run(self._take, [asked], [entry], nowMs=now_ms))
         except REDIS_ERRORS:
             # Perhaps only the answer was lost. Then every copy would wait for this worker.
             self._finished.append(Finished(_leaving(asked['tag'], asked['call'], 0)))

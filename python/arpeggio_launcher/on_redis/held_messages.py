@@ -8,11 +8,13 @@ from __future__ import annotations
 import json
 import re
 import threading
+import time
 from typing import Any, Callable, Iterable, NamedTuple, Sequence
 
 from .. import shared_with_operator as shared
 from ..books_of_held_messages import Books
 from ..dead_letters import message_in
+from ..stored_revokes import remember_revoked
 
 # No further message is added to an answer of this length. Redis serves nobody else while it copies them.
 MOST_BYTES = 1 << 20
@@ -63,7 +65,8 @@ class HeldMessages:
         self.abandon_request()
         self.request = Request(queues, steps, self._known_below, most, at_work, ended)
         books = self._books
-        return [2, books.messages_key, books.index_key, self._worker[takes_turns], json.dumps(self.request._asdict())]
+        request = json.dumps({**self.request._asdict(), 'nowMs': int(time.time() * 1000)})
+        return [2, books.messages_key, books.index_key, self._worker[takes_turns], request]
 
     def read(self, request: Request, answer: list[Any]) -> tuple[list[Taken], dict[str, Any]]:
         """Returns the messages, which this worker holds from now on, and the facts of the answer."""
@@ -75,6 +78,8 @@ class HeldMessages:
         self._books.held.update(each.tag for each in messages)
         self._known_below, self.request = request.first + request.most, None
         facts = json.loads(answer[0])
+        if 'withdrawn' in facts:
+            remember_revoked(messages[at].text for at in facts['withdrawn'])
         if 'lined' in facts:
             self._books.early.note_lined((messages[at].tag for at in facts['lined']), self._books.held)
         if 'keepsEnded' not in facts:

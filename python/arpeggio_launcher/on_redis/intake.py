@@ -46,7 +46,7 @@ class RedisIntake(Intake):
     def start_taking(self, consumer: Consumer) -> None:
         self.stop_taking()
         self._channel = consumer.task_consumer.channel
-        self.taker = self._channel.arpeggio_taker = Taker(consumer, self._books, self._held, self._orders)
+        self.taker = self._channel.arpeggio_taker = Taker(consumer, self._books, self._held)
 
     def stop_taking(self) -> None:
         taker, self.taker = self.taker, None

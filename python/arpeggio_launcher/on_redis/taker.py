@@ -16,7 +16,6 @@ from kombu.utils.scheduling import priority_cycle, round_robin_cycle, sorted_cyc
 from redis.exceptions import NoScriptError
 
 from ..books_of_held_messages import Books
-from ..orders import Orders
 from ..shared_with_operator import TAKE_FROM_REDIS_LUA
 from .held_messages import HeldMessages, Request, Taken
 from .list_watch import MOST_CONNECTIONS, ListWatch
@@ -34,7 +33,7 @@ MOST_VAIN_WAKES = 3
 class Taker:
     """Serves the channel for tasks of one connection."""
 
-    def __init__(self, consumer: Consumer, books: Books, held: HeldMessages, orders: Orders) -> None:
+    def __init__(self, consumer: Consumer, books: Books, held: HeldMessages) -> None:
         self.channel: Channel = consumer.task_consumer.channel
         self.hub = consumer.hub
         self.watch = ListWatch(books.client, self.hub, self.channel.connection.cycle, self._wake)
@@ -47,7 +46,6 @@ class Taker:
         self.waits_for_room = False
         self.last_taken_at = 0.0
         self._held = held
-        self._orders = orders
         self._prefix = books.prefix
         self._steps: list[str] = [self.channel._q_for_pri('', step) for step in self.channel.priority_steps]
         self._takes_turns = type(self.channel._queue_cycle) is round_robin_cycle
@@ -128,8 +126,6 @@ class Taker:
             self.channel._queue_cycle.rotate(taken.queue)
             self._last_used[self._prefix + taken.queue + taken.step] = request.first
             self.last_taken_at = time.monotonic()
-        if 'withdrawn' in facts:
-            self._orders.has_withdrawn = True  # The next report would say so too late for these messages.
         is_vain, self._was_woken = self._was_woken and not messages, False
         self._vain_wakes = 0 if messages else self._vain_wakes + is_vain
         self._at_once = min(2 * self._at_once, MOST_AT_ONCE) if 'hasMore' in facts else 1

@@ -113,7 +113,7 @@ export class MessageBooks {
   }
 
   async #enter(asked: readonly Asked[]): Promise<readonly Entered[]> {
-    const answers = await this.#ask<Answer>(take, { messages: asked.map(requestOf) }, asked);
+    const answers = await this.#ask<Answer>(take, { messages: asked.map(requestOf), nowMs: Date.now() }, asked);
     return Promise.all(asked.map((each, at) => this.#follow(each, answers[at] ?? { verdict: 'Run' })));
   }
 

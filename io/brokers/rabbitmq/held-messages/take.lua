@@ -1,6 +1,7 @@
 -- Says for each message that RabbitMQ has delivered whether its task may begin, and if so enters it into the worker's
 -- book. A repeated request changes nothing. `calls.lua` has the keys and `worker`; the texts are the book's entries.
 --
+--   request.nowMs           optional: the time by the worker's clock, by which messages expire
 --   message.queue, .id
 --   message.isAgain         it may have been delivered, or sent, before
 --   message.endsWithResult  its task has nothing to do after its result, such as a report to a chord
@@ -12,7 +13,7 @@
 --
 -- Returns a JSON list with an object for each message. Its `verdict` is one of these:
 --   Run        it is in the book
---   Withdrawn  the same, but its task was cancelled
+--   Withdrawn  the same, but its task was revoked or cancelled
 --   Copy       another worker has it, and it comes back if that worker dies. Drop this one
 --   Held       another worker has it, and after a death it would come back only as this one. Keep it, and ask again
 --   Ended      its task is over. Drop it
@@ -23,17 +24,29 @@
 --              or was passed on: then ask again. Otherwise its connection broke, and its copy has overtaken it
 
 --include ../../queue-rules.lua
+--include ../../revokes/discards.lua
 --include calls.lua
 --include copies.lua
 
 local rules, marks, rest = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:rest:' .. worker.pod
 
--- Most messages meet none of the keys that could stop them, and one command finds that out.
-local function isPlain(message)
+local revoked = prefix .. 'REVOKED_KEY'
+
+local function revokesOf(hasMarks)
+  return {prefix = prefix, nowMs = serverTime()[1] * 1000 + serverTime()[2] / 1000, hasRevokes = true, hasMarks = hasMarks}
+end
+
+-- Most messages meet none of the keys that could stop them, and one command finds that out. The revokes of other tasks
+-- cost a few more.
+local hasRevokes
+local function isPlain(message, entry)
   if message.isAgain or message.sending then return false end
   local key = keyOf(message)
   local result = worker.resultIsLast and worker.results .. message.id or key
-  return redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key) == 0
+  local found = redis.call('EXISTS', key, copiesKeyOf(message), result, rules, marks, rest, older.notes or key, revoked)
+  if found ~= 1 then return found == 0 end
+  if hasRevokes == nil then hasRevokes = redis.call('EXISTS', revoked) == 1 end
+  return hasRevokes and not isRevokedMessage(revokesOf(false), entry, message.queue, message.id)
 end
 
 local function refusalOfFirst(message, state, keeper)
@@ -86,14 +99,17 @@ local function takeWithCare(message, entry)
     local refusal = (message.isAgain and refusalOfCopy or refusalOfFirst)(message, state, keeperOf(state))
       or (not isInBook and refusalOfQueue(message.queue))
     if refusal then return refusal end
-    if not isInBook then
-      enter(message, entry)
-      noteStarts(rules, message.queue, serverTime(), book, {message.tag})
-    end
+    if not isInBook then enter(message, entry) end
     noteHeld(message)
     if message.isAgain then noteCopyBegun(message) end
   end
-  return {verdict = redis.call('ZSCORE', marks, message.id) and 'Withdrawn' or 'Run'}
+  -- A message that the worker will discard counts for no limit.
+  if isRevokedMessage(revokesOf(true), entry, message.queue, message.id) then
+    recordDiscard(revokesOf(true), entry, message.queue)
+    return {verdict = 'Withdrawn'}
+  end
+  if not (isInBook or hasExpired(entry, request.nowMs)) then noteStarts(rules, message.queue, serverTime(), book, {message.tag}) end
+  return mayRun
 end
 
 -- Its copies were dropped when it was parked. The note is for those that come later, and for `keep.lua`.
@@ -109,7 +125,7 @@ for at, message in ipairs(request.messages) do
   elseif message.isLined then
     answers[at] = noteLined(message)
   else
-    answers[at] = (isPlain(message) and takePlain or takeWithCare)(message, ARGV[at + 2])
+    answers[at] = (isPlain(message, ARGV[at + 2]) and takePlain or takeWithCare)(message, ARGV[at + 2])
   end
 end
 for queue, count in pairs(taken) do countTaken(rules, queue, count) end

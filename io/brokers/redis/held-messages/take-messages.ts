@@ -114,7 +114,8 @@ export class RedisClaims {
     const { client, keys, lists, incarnation } = this.#options;
     const queues = this.#inTurn();
     void lists.learn(queues);
-    const request = JSON.stringify({ ...claim, queues, steps: listEndings(lists.separators(queues)) });
+    const steps = listEndings(lists.separators(queues));
+    const request = JSON.stringify({ ...claim, queues, steps, nowMs: Date.now() });
     const call = take.run(client, [keys.unacked, keys.unackedIndex], [this.#worker, request]);
     const answer = (await answered(call)) as readonly (number | string)[];
     const facts = JSON.parse(String(answer[0])) as Facts;

@@ -17,6 +17,7 @@
 --   request.first      the number in the first tag
 --   request.most       how many messages at most
 --   request.atWork     how many tasks the worker has already
+--   request.nowMs      optional: the time by the worker's clock, by which messages expire
 --   request.ended      optional: tags that leave the book first, because their tasks have ended
 --
 -- Returns a JSON object, and then for each message the number of its list (step * queues + queue, all from 0) and its
@@ -27,16 +28,17 @@
 --   leavesSome  there are suspects that this worker may not take now
 --   makesRoom   it must take nothing else until it has room for one of them
 --   suspects    [{at, death, atOnce}]
---   withdrawn   [at] of the messages whose task was cancelled
+--   withdrawn   [at] of the messages whose task was revoked or cancelled
 --   limited     [{queue, count, againMs, hasMessages}]: how many tasks may still begin, and if none, when to look again
 --   weights     [{queue, weight}]
 --   lined       [at] of the messages that come from the lines of a queue with `perKey` or `unique`
---   keys        for each of those its key, or false if it was merged
+--   keys        for each of those its key, or false if it was merged or will be discarded
 --   parking     [{queue, listens}] for each such queue: whether to take its messages from RabbitMQ, for `park.lua`
 --   againMs     with such a queue: ask again after this time, or when a task has ended, even if no list gets a message
 
 --include ../../key-lines/open-lines.lua
 --include ../../queue-rules.lua
+--include ../../revokes/discards.lua
 
 local book, index = KEYS[1], KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
@@ -50,12 +52,20 @@ local function note(name, fact)
   table.insert(facts[name], fact)
 end
 
-local isPlain = redis.call('EXISTS', worker.marks, worker.rest, worker.deaths, worker.rules, worker.void) == 0
-local function has(key) return not isPlain and redis.call('EXISTS', key) == 1 end
-local hasMarks, hasDeaths, hasRules = has(worker.marks), has(worker.deaths), has(worker.rules)
+-- Usually none of these keys exists, or only one. They are looked for one by one only until all are found.
+local revokedKey = worker.lists .. 'REVOKED_KEY'
+local unfound = redis.call('EXISTS', worker.rules, revokedKey, worker.marks, worker.deaths, worker.rest, worker.void)
+local function has(key)
+  local exists = unfound > 0 and redis.call('EXISTS', key) == 1
+  if exists then unfound = unfound - 1 end
+  return exists
+end
+local hasRules = has(worker.rules)
+local revokes = {prefix = worker.lists, hasRevokes = has(revokedKey), hasMarks = has(worker.marks)}
+local mayBeRevoked, hasDeaths = revokes.hasRevokes or revokes.hasMarks, has(worker.deaths)
 if has(worker.rest) then most, facts.rests = 0, true end
 -- The worker has given this request up, and nobody would hear the answer (`list-tags.lua`).
-if not isPlain and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
+if unfound > 0 and first < tonumber(redis.call('GET', worker.void) or '0') then return {'{}'} end
 
 -- A server that takes no writes can still say that nothing waits.
 for _, tag in ipairs(request.ended or {}) do
@@ -105,11 +115,13 @@ local function lookIntoLines(queue)
   placeLines(queue, 0)
 end
 for q, name in ipairs(request.queues) do
-  local queue = {name = name, number = q - 1, waiting = 0, tags = {}, merged = 0}
+  local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
   queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
   if hasKeyRules(queue.rule) then lookIntoLines(queue) else lookIntoLists(queue) end
+  queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.lines and queue.lines.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
+revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
 -- If the book has another type, the script fails here, before it has taken anything.
 if isAnyFilled then redis.call('HLEN', book) end
 
@@ -140,10 +152,22 @@ local function isObject(text)
   return string.find(text, '^%s*{') and string.find(text, '}%s*$', -100)
 end
 
-local function isWithdrawn(text)
-  local at = string.find(text, '"id":', 1, true)
-  local id = at and string.match(text, '^"id":%s*"([^"]*)"', at)
-  return id and redis.call('ZSCORE', worker.marks, id)
+-- `Revoked` or `Expired` if the worker will discard the message. Only a rate makes it worth while to look for an expiry.
+local function discardReason(queue, text)
+  if not (mayBeRevoked or queue.hasRate) then return end
+  if queue.checkedText ~= text then
+    queue.checkedText = text
+    queue.reason = mayBeRevoked and isRevokedMessage(revokes, text, queue.name) and 'Revoked'
+      or queue.hasRate and hasExpired(text, request.nowMs) and 'Expired'
+  end
+  return queue.reason
+end
+
+-- A message that will be discarded need not wait until the limits of its queue allow a task, unless the queue is paused.
+local function mayDiscardNext(list)
+  local queue = list.queue
+  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or roomLeft() <= 0 or string.byte(queue.rule or '1') == 49 then return false end
+  return discardReason(queue, redis.call('LINDEX', list.key, -1) or '')
 end
 
 local function nextTag(queue)
@@ -151,15 +175,19 @@ local function nextTag(queue)
   return queue.tagHead .. format(':%d', first + taken)
 end
 
--- A merged message runs no task, so the limits of its queue do not count it.
+-- A message that is merged or will be discarded runs no task, so the limits of its queue do not count it.
 local function take(list, text, tag, isMerged)
   local queue, at = list.queue, #entries
   -- Whoever reads the book finds JSON there, also for a text that is no message.
   entries[at + 1], entries[at + 2] = tag, '[' .. (isObject(text) and text or cjson.encode(text)) .. queue.entryEnd
   -- Whole seconds: Redis would parse every fraction in a small sorted set for each member that it adds.
   scores[at + 1], scores[at + 2] = time[1], tag
-  if isMerged then queue.merged = queue.merged + 1 else queue.tags[#queue.tags + 1] = tag end
-  if hasMarks and isWithdrawn(text) then note('withdrawn', taken) end
+  local reason = discardReason(queue, text)
+  if isMerged or reason then queue.uncounted = queue.uncounted + 1 else queue.tags[#queue.tags + 1] = tag end
+  if reason == 'Revoked' then
+    note('withdrawn', taken)
+    recordDiscard(revokes, text, queue.name)
+  end
   answer[taken * 2 + 2], answer[taken * 2 + 3] = list.number, text
   taken, bytes = taken + 1, bytes + #text
   -- Lua can pass only some thousands of arguments at once.
@@ -174,6 +202,7 @@ local MOST_MERGED_BYTES = 4 * 1024 * 1024
 local function takeFromLines(list, share)
   local before = taken
   local function mayRunHere(text) return not hasDeaths or mayRun(list, text) end
+  if mayBeRevoked or list.queue.hasRate then list.lines.isDiscarded = function(text) return discardReason(list.queue, text) end end
   while not list.isClosed and taken - before < share and roomLeft() > 0 do
     local tag = nextTag(list.queue)
     local text, key = list.lines.take(book, tag, startsLeft(list.queue) > 0, mayRunHere)
@@ -194,6 +223,7 @@ local function takeFrom(list, share)
   local before = taken
   while not list.isClosed do
     local count = math.min(wanted(list), share - (taken - before), worker.mostBytes and 1 or math.huge)
+    if count <= 0 and taken - before < share and mayDiscardNext(list) then count = 1 end
     if count <= 0 then break end
     -- There may be fewer: with the separator `:`, the queues `a` and `a:3` share a list.
     local texts = redis.call('RPOP', list.key, count) or {}
@@ -229,8 +259,9 @@ end
 if taken > 0 and worker.enlisting then redis.call('HSETNX', unpack(worker.enlisting)) end
 
 for _, queue in ipairs(queues) do
-  local hasMessages, isOpen, hasMerged, rule, lines = queue.waiting > #queue.tags, true, false, queue.rule, queue.lines
-  if #queue.tags + queue.merged > 0 then countTaken(worker.rules, queue.name, #queue.tags + queue.merged) end
+  local takenCount = #queue.tags + queue.uncounted
+  local hasMessages, isOpen, hasMerged, rule, lines = queue.waiting > takenCount, true, false, queue.rule, queue.lines
+  if takenCount > 0 then countTaken(worker.rules, queue.name, takenCount) end
   if lines then
     lines.finish()
     hasMessages, hasMerged = lines.hasTurns(), lines.hasMerged()
@@ -244,7 +275,7 @@ for _, queue in ipairs(queues) do
     local weight = tonumber(string.match(rule, '^%d+ %d+ %d+ (%d+)'))
     if count < math.huge then note('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
     if weight then note('weights', {queue = queue.name, weight = weight}) end
-    isOpen = count > 0
+    isOpen = count > 0 or (not lines and queue.uncounted > 0)
   end
   local hasMore = (hasMessages and isOpen) or hasMerged
   if hasMore and taken > 0 then facts.hasMore = true end

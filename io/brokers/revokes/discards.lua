@@ -1,0 +1,87 @@
+-- Recognises the messages that a worker will discard instead of running them: revoked, cancelled and expired ones. Both
+-- `take.lua` scripts and the schedule include this file, so that a revoke outlasts the workers that heard it, and so that
+-- such a message counts for no limit.
+--
+-- The keys (`BrokerKeys`):
+--   revoked            a sorted set: what clients have revoked, by the millisecond. A member is an id, or one of `stampMembers`
+--   marked             a sorted set of ids, which workers of every version obey. Celery workers may also terminate a running
+--                      task that is marked, so a revoke marks only messages that are known to wait (`mark-revoked.lua`)
+--   idleQueues         a hash: the millisecond at which each queue last had no message, waiting or at a worker
+--   discarded:<queue>  a sorted set: the revoked ids whose messages workers have taken, by the millisecond
+-- The operator maintains the last two (`expire-revokes.lua`).
+
+--include ../iso-time.lua
+
+-- The members of the set of revokes that stand for a stamp with one value or a list of values. Numbers that cjson would
+-- round get none, or a revoke could hit the tasks of a neighbouring number.
+local function stampMembers(name, values)
+  local members = {}
+  for _, value in ipairs(type(values) == 'table' and values or {values}) do
+    local isExact = type(value) == 'string' or type(value) == 'number' and math.abs(value) < 1e14
+    if isExact then members[#members + 1] = '\n' .. cjson.encode({name, value}) end
+  end
+  return members
+end
+
+-- The text may also be the entry of a book, which has the message first.
+local function headersIn(text)
+  local isJson, message = pcall(cjson.decode, text)
+  message = isJson and type(message) == 'table' and (message[1] or message)
+  return type(message) == 'table' and type(message.headers) == 'table' and message.headers or {}
+end
+
+-- Matches the pattern against the value of the first field of this name. Far cheaper than decoding the message.
+local function findValue(text, field, pattern)
+  local _, at = string.find(text, field, 1, true)
+  return at and string.match(text, pattern, at + 1)
+end
+
+-- Protocol 1 has the id only in its body and in `correlation_id`.
+local function taskIdIn(text)
+  local id = findValue(text, '"id":', '^%s*"([^"]*)"') or findValue(text, '"correlation_id":', '^%s*"([^"]*)"')
+  if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
+  return type(id) == 'string' and id
+end
+
+-- A revoke holds for as long as in Celery's workers. After that it holds only for messages that may have waited all the
+-- time: those of a queue that has not been idle since, and those that may come from the schedule.
+local function holdsRevoke(store, member, queue, wasScheduled)
+  local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'REVOKED_KEY', member))
+  if not revokedMs or revokedMs < store.nowMs - MAX_REVOKE_AGE_MS then return false end
+  if revokedMs > store.nowMs - REVOKED_MS or wasScheduled then return true end
+  return revokedMs > (tonumber(redis.call('HGET', store.prefix .. 'IDLE_QUEUES_KEY', queue)) or 0)
+end
+
+local function hasRevokedStamp(store, text, queue)
+  if not findValue(text, '"stamped_headers":', '^%s*%[%s*"') then return false end
+  local headers = headersIn(text)
+  if type(headers.stamped_headers) ~= 'table' or type(headers.stamps) ~= 'table' then return false end
+  for _, name in ipairs(headers.stamped_headers) do
+    for _, member in ipairs(stampMembers(name, headers.stamps[name])) do
+      if holdsRevoke(store, member, queue, type(headers.eta) == 'string') then return true end
+    end
+  end
+  return false
+end
+
+-- `store` has the `prefix` of the keys, the server's `nowMs`, and `hasRevokes` and `hasMarks` if those keys may exist.
+local function isRevokedMessage(store, text, queue, id)
+  id = id or taskIdIn(text)
+  if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'MARKED_KEY', id) then return true end
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedStamp(store, text, queue))
+end
+
+-- Call it when a worker takes a revoked message, so that its id can be used again. A full server may refuse it.
+local function recordDiscard(store, text, queue)
+  local key, id = store.prefix .. 'DISCARDED_KEY' .. queue, taskIdIn(text)
+  if not id or not redis.call('ZSCORE', store.prefix .. 'REVOKED_KEY', id) then return end
+  redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
+  redis.call('PEXPIRE', key, MAX_REVOKE_AGE_MS)
+end
+
+-- `workerNowMs` is by the clock of the worker, which has the last word. So it never runs a message that counted for no limit.
+local function hasExpired(text, workerNowMs)
+  local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
+  local expiresMs = expires and isoTimeMs(expires)
+  return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
+end

@@ -1,0 +1,47 @@
+import type { ControlRequest } from '#core/celery/control-message.ts';
+import type { DepthReading } from '../depths/depth-reading.ts';
+import type { Job } from './job.ts';
+
+/** When to expire revokes again. While none is stored, only a revoke that was sent to single workers can go unnoticed. */
+const expireAgainMs = { Unfinished: 0, Done: 2_000, NoneLeft: 60_000 } as const;
+
+const failures = {
+  store: { message: 'a revoke could not be stored; a worker that starts later may run the task', level: 'warn' },
+  expire: { message: 'old revokes could not be removed; trying again', key: 'expire' },
+} as const;
+
+/**
+ * Stores each revoke that is broadcast to the workers, because a pool at zero has no worker to remember it. Removes the
+ * revokes whose messages have been discarded, so that their ids can be used again.
+ */
+export const storeRevokes: Job = ({ nowMs }) => ({
+  onConnection: ({ connection, attempt }) => {
+    const { schedule } = connection.broker;
+    let stopListening: (() => void) | undefined;
+    let expireAtMs = 0;
+    const store = async (request: ControlRequest): Promise<void> => {
+      await schedule.storeRevoke(request);
+      expireAtMs = Math.min(expireAtMs, nowMs() + expireAgainMs.Done);
+    };
+    const expire = async (reading: DepthReading): Promise<void> => {
+      expireAtMs = nowMs() + expireAgainMs.Done;
+      expireAtMs = nowMs() + expireAgainMs[await schedule.expireRevokes(idleQueuesOf(reading))];
+    };
+    return {
+      see: ({ reading }) => {
+        if (reading?.schedule === undefined) return;
+        stopListening ??= schedule.hearRevokes((request) => void attempt(failures.store, () => store(request)));
+        if (nowMs() >= expireAtMs) void attempt(failures.expire, () => expire(reading));
+      },
+      close: () => stopListening?.(),
+    };
+  },
+});
+
+/** A queue is idle if none of its messages waits or is at a worker. */
+function idleQueuesOf({ waiting, taken }: DepthReading): ReadonlyMap<string, boolean> {
+  const atWorkers = new Set(taken?.map(({ queue }) => queue));
+  return new Map(
+    [...waiting].map(([queue, count]) => [queue, count === 0 && taken !== undefined && !atWorkers.has(queue)]),
+  );
+}
