@@ -55,11 +55,13 @@ export class AttemptFolder {
   /** Folds one turn if there is anything to do. `users` are all connections to the place. Resolves to whether more waits. */
   async look(users: readonly OpenConnection[]): Promise<boolean> {
     try {
-      const mayBeUnfinished = this.#listeningSinceMs === undefined && (await this.#begin(users));
+      // The first look always folds: it finishes a turn that the last leader left, or marks when a new record begins.
+      const isFirst = this.#listeningSinceMs === undefined;
+      if (isFirst) await this.#begin(users);
       const sweep = await this.#sweep(users);
       const [places, nowMs] = [placesOf(users), this.#options.nowMs()];
       const idle = this.#costs.idleIn(places, nowMs);
-      const isDue = mayBeUnfinished || sweep.swept.length + sweep.noticed.length + idle.size > 0;
+      const isDue = isFirst || sweep.swept.length + sweep.noticed.length + idle.size > 0;
       if ((isDue || (await this.#turns.hasBatches())) && (await this.#fold(users, { ...sweep, idle, nowMs })))
         return true;
       this.#costs.show(places, nowMs, async (namespace) => (await this.#keptOf(namespace, users)).costs);
@@ -72,8 +74,7 @@ export class AttemptFolder {
     }
   }
 
-  /** Resolves to whether the record was read before. The last leader, or a look that failed, may have left a turn then. */
-  async #begin(users: readonly OpenConnection[]): Promise<boolean> {
+  async #begin(users: readonly OpenConnection[]): Promise<void> {
     const wasRead = await this.#turns.wasRead();
     this.#costs.begin(wasRead ? (await this.#turns.look()).progress?.readUntilMs : undefined, this.#options.nowMs());
     for (const { namespace } of wasRead ? placesOf(users) : [])
@@ -81,7 +82,6 @@ export class AttemptFolder {
     this.#listeningSinceMs = this.#options.nowMs();
     this.#deserted.clear();
     if (!wasRead) for (const namespace of this.#allowed) this.#deserted.add(namespace);
-    return wasRead;
   }
 
   async #fold(users: readonly OpenConnection[], due: Omit<TurnSurroundings, 'namespaceOf' | 'open'>): Promise<boolean> {

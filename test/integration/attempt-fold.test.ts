@@ -45,9 +45,21 @@ function openPlace() {
     },
     succeeded: async (task: string) => (await kept.tallies(hour)).get(task)?.succeeded,
     warnings: async (namespace = 'ml', atMs = nowMs) =>
-      recordWarnings(await turns.look(), { namespace, sinceMs: undefined, nowMs: atMs }),
+      recordWarnings(await turns.look(), { namespace, sinceMs: undefined, inUseSinceMs: 0, nowMs: atMs }),
   };
 }
+
+test.each([
+  { why: 'began with the first TaskQueue', askedAgoMs: 86_400_000, inUseForMs: 5_000, warns: false },
+  { why: 'began an hour after the first TaskQueue', askedAgoMs: 86_400_000, inUseForMs: 3_600_000, warns: true },
+  { why: 'began late, but before the asked time', askedAgoMs: -1, inUseForMs: 3_600_000, warns: false },
+])('of a record that $why, a list warns: $warns', async ({ askedAgoMs, inUseForMs, warns }) => {
+  const { fold, turns } = openPlace();
+  await fold();
+  const asked = { namespace: 'ml', sinceMs: nowMs - askedAgoMs, inUseSinceMs: nowMs - inUseForMs, nowMs };
+  const expected = warns ? [expect.stringContaining('nothing is known of tasks before')] : [];
+  expect(recordWarnings(await turns.look(), asked)).toEqual(expected);
+});
 
 test('a turn that a leader left unfinished is counted once by the next', async () => {
   const { write, fold, drain, succeeded, warnings } = openPlace();

@@ -236,7 +236,7 @@ test('the task that a release slowed down comes first, and pages of a list miss 
   });
   const { stdout, stderr } = await plugin('tasks', 'summary', '--since', '50h', '-n', 'past');
   expect(stdout.split('\n')[1]).toMatch(new RegExp(`^${slowerTask} +1 +200 .* \\+[12]\\d\\d% `));
-  expect(stderr).toContain('nothing is known of tasks before');
+  expect(stderr).toBe('');
   const names = await kubectlOf(cluster)(['-n', 'past', 'get', 'taskattempts', '--chunk-size=300', '-o', 'name']);
   expect([names.trim().split('\n').length, new Set(names.trim().split('\n')).size]).toEqual([1_403, 1_403]);
   expect((await plugin('tasks', 'failures', '--search', 'was DECLINED', '-n', 'past')).stdout).toMatch(

@@ -18,7 +18,7 @@ export interface RecordGap {
 
 /** How far the record of one place has been read. */
 export interface RecordProgress {
-  /** The time of the first note that was read. */
+  /** When the record began: the time of its first note, or when an operator first found it empty. */
   readonly sinceMs: number;
   /** All notes that were written before this time have been read. */
   readonly readUntilMs: number;

@@ -63,9 +63,7 @@ function Search({ selector }: { readonly selector: string }) {
 function headOf({ items, warnings }: Matches): string {
   if (items.length > MOST) return `More than ${MOST} such tasks wait. These are the first.`;
   if (items.length > 0) return items.length === 1 ? 'This task waits.' : 'These tasks wait.';
-  return warnings.length === 0
-    ? 'No such task waits in a TaskQueue, or in another queue that Celery has declared in Redis.'
-    : 'Not all waiting tasks could be searched.';
+  return warnings.length === 0 ? 'No such task waits in a TaskQueue.' : 'Not all waiting tasks could be searched.';
 }
 
 function Match({ task: waiting, dropped }: { readonly task: QueuedTask; readonly dropped: (count: number) => void }) {

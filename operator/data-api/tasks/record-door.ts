@@ -38,11 +38,11 @@ export class RecordDoor {
     { namespace, sinceMs }: { readonly namespace: string | undefined; readonly sinceMs?: number | undefined },
     work: (place: RecordPlace) => Promise<readonly string[] | undefined>,
   ): Promise<Visited> {
-    return visitResults(this.#door, namespace, async (connection, home) => {
+    return visitResults(this.#door, namespace, async (connection, home, inUseSinceMs) => {
       const kept = await this.keptOf(connection);
       const state = await new RecordTurns(connection.results, connection.settings.resultKeyPrefix).look();
       const own = await work({ ...state, namespace: home, connection: connection.ref.name, kept });
-      return [...recordWarnings(state, { namespace: home, sinceMs, nowMs: Date.now() }), ...(own ?? [])];
+      return [...recordWarnings(state, { namespace: home, sinceMs, inUseSinceMs, nowMs: Date.now() }), ...(own ?? [])];
     });
   }
 }

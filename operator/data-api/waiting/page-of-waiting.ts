@@ -63,7 +63,7 @@ interface PageOrder {
 
 class WaitingPage {
   readonly gaps: string[] = [];
-  /** Of queues without a TaskQueue. They fail no search, or a Redis that refuses SCAN would fail each. */
+  /** Of queues without a TaskQueue. They fail no search, or a Redis with too many keys would fail each. */
   readonly notes: string[] = [];
   readonly #order: PageOrder;
   readonly #items: QueuedTask[] = [];

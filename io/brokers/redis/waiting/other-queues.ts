@@ -12,6 +12,15 @@ const MOST_CALLS = 2_000;
 const MOST_QUEUES = 500;
 /** The exchanges and queues of Celery's remote control and events. */
 const notForTasks = /(^|\.)pidbox$|^celeryev(\.|$)/;
+/** Celery sends a task without a route to the exchange and queue of this name. */
+const defaultExchange = 'celery';
+
+interface Search {
+  readonly known: ReadonlySet<string>;
+  /** The queues that have been found. */
+  readonly names: Set<string>;
+  readonly mostCalls: number;
+}
 
 /**
  * The queues in which tasks wait, other than the known ones. They are found by the bindings that Celery clients store, not
@@ -25,7 +34,7 @@ export async function otherQueuesOnRedis(
   const queues: OtherQueues['queues'][number][] = [];
   const names = new Set<string>();
   try {
-    const isWhole = await collectBound(options, names, mostCalls);
+    const isWhole = await collectQueues(options, { known, names, mostCalls });
     const others = [...names].filter((name) => !known.has(name) && !notForTasks.test(name)).sort();
     for (const name of others.slice(0, MOST_QUEUES)) {
       const waiting = await countTasks(options, name).catch(unlessWrongType(0));
@@ -38,25 +47,52 @@ export async function otherQueuesOnRedis(
   }
 }
 
+/**
+ * Collects the queues of all exchanges, and resolves to false if Redis has too many keys for that. An account may lack SCAN
+ * by design, as in a Redis that namespaces share. That is no fault to report: the exchanges with known names are read instead.
+ */
+async function collectQueues(options: QueueListsOptions, search: Search): Promise<boolean> {
+  try {
+    return await scanExchanges(options, search);
+  } catch (error) {
+    if (!(error instanceof BrokerUnavailable && error.isForbidden)) throw error;
+    await collectBound(options, [defaultExchange, ...search.known], search.names);
+    return true;
+  }
+}
+
 /** Resolves to whether all keys were seen. */
-async function collectBound(options: QueueListsOptions, names: Set<string>, mostCalls: number): Promise<boolean> {
-  const { client, prefix, told } = options;
-  const start = new BrokerKeys(prefix).binding('');
+async function scanExchanges(options: QueueListsOptions, { names, mostCalls }: Search): Promise<boolean> {
+  const start = new BrokerKeys(options.prefix).binding('');
   const pattern = `${start.replaceAll(/[\\*?[\]]/g, String.raw`\$&`)}*`;
   const endsAtMs = performance.now() + 10_000;
   for (let [cursor, calls] = ['0', 0]; calls < mostCalls && performance.now() < endsAtMs; calls += 1) {
-    const [next, keys] = await answered(client.scan(cursor, 'MATCH', pattern, 'COUNT', KEYS_A_CALL));
+    const [next, keys] = await answered(options.client.scan(cursor, 'MATCH', pattern, 'COUNT', KEYS_A_CALL));
     const exchanges = keys.map((key) => key.slice(start.length)).filter((name) => !notForTasks.test(name));
-    const read = exchanges.map((name) =>
-      answered(client.srandmember(start + name, MOST_QUEUES + 1)).catch(unlessWrongType([])),
-    );
-    // A binding is a routing key, a pattern and a queue. With an unknown separator, the name of the exchange has to do.
-    const bound = (await Promise.all(read)).flat().map((each) => each.split(told?.separator ?? prioritySeparator));
-    for (const name of [...exchanges, ...bound.flatMap((parts) => parts.slice(2, 3))]) names.add(name);
+    await collectBound(options, exchanges, names);
     if (next === '0') return true;
     cursor = next;
   }
   return false;
+}
+
+/** Adds the queues that are bound to these exchanges to `names`. */
+async function collectBound(
+  options: QueueListsOptions,
+  exchanges: readonly string[],
+  names: Set<string>,
+): Promise<void> {
+  const { client, prefix, told } = options;
+  const keys = new BrokerKeys(prefix);
+  const reading = exchanges.map(async (exchange) => {
+    const read = client.srandmember(keys.binding(exchange), MOST_QUEUES + 1);
+    for (const binding of await answered(read).catch(unlessWrongType([]))) {
+      // A binding is a routing key, a pattern and a queue. With an unknown separator, the name of the exchange has to do.
+      const queue = binding.split(told?.separator ?? prioritySeparator)[2];
+      names.add(exchange).add(queue ?? exchange);
+    }
+  });
+  await Promise.all(reading);
 }
 
 /** Zero if none of the next messages names a task, as in the queue of a client's replies. */
