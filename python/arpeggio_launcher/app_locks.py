@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import inspect
 from typing import TYPE_CHECKING, Any
+
+from .signatures import signature_of
 
 if TYPE_CHECKING:
     from celery import Task
@@ -29,7 +30,7 @@ def lock_of(task: Task) -> dict[str, Any] | None:
             and not (getattr(task, 'compression', None) or task.app.conf.task_compression),
             'parameters': [
                 {'name': each.name, 'kind': each.kind.name, 'hasDefault': each.default is not each.empty}
-                for each in inspect.signature(task.run).parameters.values()
+                for each in signature_of(task.run).parameters.values()
             ],
         }
     return None

@@ -9,13 +9,14 @@ from __future__ import annotations
 import ast
 import enum
 import inspect
-import sys
 import textwrap
 from inspect import Parameter
 from typing import Any, Callable, NamedTuple
 
 from celery import Task
 from celery.app.trace import task_has_custom
+
+from arpeggio_launcher.signatures import signature_of
 
 MOST_DECORATORS = 50
 VARIABLE = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
@@ -58,13 +59,8 @@ def layers_of(task: Task) -> list[Layer]:
 
 
 def _signature_of(call: Callable[..., Any]) -> inspect.Signature | None:
-    options: dict[str, Any] = {'follow_wrapped': False}
-    if sys.version_info >= (3, 14):  # It would evaluate annotations, whose names may exist only for type checkers.
-        from annotationlib import Format
-
-        options['annotation_format'] = Format.STRING
     try:
-        return inspect.signature(call, **options)
+        return signature_of(call, follow_wrapped=False)
     except (TypeError, ValueError):
         return None
 

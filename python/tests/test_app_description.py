@@ -1,4 +1,5 @@
 import json
+import sys
 
 from celery import Celery, Task
 from kombu import Exchange, Queue
@@ -70,3 +71,14 @@ def test_locks_are_found_by_their_base_class_with_the_parameters_that_callers_pa
         {'name': 'b', 'kind': 'POSITIONAL_OR_KEYWORD', 'hasDefault': False},
         {'name': 'c', 'kind': 'KEYWORD_ONLY', 'hasDefault': True},
     ]
+
+
+def test_a_locked_task_may_name_a_type_that_is_imported_only_for_type_checkers():
+    singleton = type('Singleton', (Task,), {'__module__': 'celery_singleton.singleton'})
+    # Before 3.14, Python evaluates an annotation at once, unless it is in quotes.
+    annotation = 'Order' if sys.version_info >= (3, 14) else "'Order'"
+    module = {'__name__': 'shop'}
+    exec(f'def ship(order: {annotation}) -> {annotation}: pass', module)
+    app = Celery(set_as_current=False)
+    app.task(name='ship', shared=False, base=singleton, autoretry_for=(OSError,))(module['ship'])
+    assert [each['name'] for each in describe(app)['locks']['ship']['parameters']] == ['order']
