@@ -8,20 +8,17 @@ from __future__ import annotations
 
 import functools
 import os
-import re
 from typing import Callable, Iterator
 
 from kombu import Connection
 from redis import Redis
 from redis.sentinel import MasterNotFoundError
 
+from .certificate_rules import describe_refusal
 from .lasting_refusal import refuse_while
 from .pod import Pod
 from .servers import TIMEOUTS, Servers
 
-# redis-py passes on only the text of Python's error.
-REFUSED = re.compile(r'certificate verify failed: (.*?)\.? \(_ssl\.c')
-OTHER_HOST = re.compile(r"mismatch, certificate is not valid for '(.*)'")
 IN_SECRET = 'write a name of the certificate into the key {} of the connection'
 OF_SENTINELS = 'let the Sentinels give a name of the certificate (resolve-hostnames and announce-hostnames)'
 
@@ -82,16 +79,6 @@ def _refusal(server: str, other_name: str, connect: Callable[[], object]) -> lis
     try:
         connect()
     except Exception as error:
-        return [_sentence(server, other_name, said) for said in REFUSED.findall(str(error))[:1]]
+        refusal = describe_refusal(error, server, other_name)
+        return [refusal] if refusal else []
     return []
-
-
-def _sentence(server: str, other_name: str, said: str) -> str:
-    host = OTHER_HOST.search(said)
-    if host:
-        way_out = f'{other_name}, or give the server a certificate for {host[1]}'
-    elif 'expired' in said:
-        way_out = 'renew it'
-    else:
-        way_out = 'put its authority into the key ca.crt of the connection, or give the server another certificate'
-    return f'the certificate of {server} is refused ({said}): {way_out}'

@@ -19,6 +19,7 @@ from .app_routes import AppRoutes
 from .books_of_held_messages import open_books
 from .celery_replacements import replacements_for
 from .certificate_check import wait_for_right_certificates
+from .certificate_rules import disable_strict_check_for_ca_file
 from .consumer_step import follow_connections
 from .devices import share_devices
 from .eta_schedule.due_sender import DueSender
@@ -48,6 +49,7 @@ from .worker_parts import WorkerParts
 def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
     """`words` are those of a command `celery -A app worker …`. Returns what Celery's program returns."""
     share_devices(pod)
+    disable_strict_check_for_ca_file(pod)
     wait_for_right_certificates(pod)
     servers = Servers(pod, os.environ)
     os.environ.update(servers.variables())

@@ -17,6 +17,7 @@ from celery.worker.worker import WorkController
 
 from .books_of_held_messages import Books
 from .celery_replacements import replacements_for
+from .certificate_rules import disable_strict_check_for_ca_file
 from .devices import share_devices
 from .hang_guard import HangGuard
 from .pod import Pod
@@ -55,6 +56,7 @@ class _ArgumentsOfProcess(Tuple[Any, ...]):
 def enter_process(start: int, app_name: str) -> None:
     """Runs in the new interpreter before it knows the app. It starts no threads, since a fork would have none."""
     pod = Pod(os.environ)
+    disable_strict_check_for_ca_file(pod)
     servers = Servers(pod, os.environ)
     books = Books(servers.connect_to_books(), servers.books_prefix, pod, start, about='')
     parts = WorkerParts(pod, servers, books, HangGuard(0))

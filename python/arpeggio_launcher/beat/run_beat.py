@@ -16,6 +16,7 @@ from celery.beat import Scheduler, Service
 from ..app_import import find_app_or_refuse
 from ..app_settings import AppSettings
 from ..certificate_check import wait_for_right_certificates
+from ..certificate_rules import disable_strict_check_for_ca_file
 from ..image_check import refuse_release
 from ..pod import Pod
 from ..pod_status import clear_online_mark, log, refuse
@@ -35,6 +36,7 @@ STATE_FILE = 'celerybeat-schedule'
 
 def run_beat(pod: Pod, words: list[str]) -> Any:
     """`words` are those of a command `celery -A app beat …`. Returns what Celery's program returns."""
+    disable_strict_check_for_ca_file(pod)
     wait_for_right_certificates(pod)
     beat = _Beat(pod, app_name=words[1])
     replacements = list(beat.replacements())

@@ -11,6 +11,7 @@ from celery import Celery
 
 from arpeggio_launcher.app_settings import AppSettings
 from arpeggio_launcher.certificate_check import trouble_with
+from arpeggio_launcher.certificate_rules import disable_strict_check_for_ca_file
 from arpeggio_launcher.pod import Pod
 from arpeggio_launcher.second_result_store import SecondResultStore
 from arpeggio_launcher.servers import Servers
@@ -30,6 +31,7 @@ def connects(connect: Callable[[], object]) -> bool:
 
 def outcome_of(folder: str) -> dict[str, object]:
     pod = Pod({'ARPEGGIO_CONNECTION_DIR': folder})
+    disable_strict_check_for_ca_file(pod)
     servers = Servers(pod, {})
     settings, app = AppSettings(pod, servers, 'books'), Celery(set_as_current=False)
     app.conf.update(broker_use_ssl=UNCHECKED, redis_backend_use_ssl=UNCHECKED)
