@@ -20,6 +20,7 @@ const SILENT_MS = 30_000;
 const MOST_LISTED = 1_000;
 /** A long list has an object for each member, and one request after the other would take hours. */
 const DELETED_AT_ONCE = 16;
+const THROTTLED_STATUSES: readonly number[] = [429, 503];
 const emptyDigest = createHash('sha256').digest('hex');
 
 export interface S3ValueStoreOptions {
@@ -46,7 +47,7 @@ interface Page {
 }
 
 interface Ask {
-  readonly method: 'GET' | 'PUT' | 'DELETE';
+  readonly method: 'GET' | 'HEAD' | 'PUT' | 'DELETE';
   /** Each part is percent-encoded. */
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;
@@ -73,10 +74,18 @@ export class S3ValueStore implements ValueStore {
     this.#agent = address.tls ? new HttpsAgent({ ...settings, ...trusting(ca) }) : new HttpAgent(settings);
   }
 
+  /** Cloud Storage and R2 allow one write a second to a name. A name is its content's digest, so one is enough. */
   async put(place: ValuePlace, content: Buffer): Promise<void> {
     const path = this.#pathOf(pathOf(place));
     const answer = await this.#ask({ method: 'PUT', path, body: content, bodyDigest: place.digest });
-    if (answer.status !== 200) throw this.#refusal(answer);
+    if (answer.status === 200) return;
+    if (!THROTTLED_STATUSES.includes(answer.status) || !(await this.#exists(path))) throw this.#refusal(answer);
+  }
+
+  /** False also if the store does not say. */
+  async #exists(path: string): Promise<boolean> {
+    const answer = await this.#ask({ method: 'HEAD', path }).catch(() => undefined);
+    return answer?.status === 200;
   }
 
   async get(place: ValuePlace): Promise<Buffer | undefined> {

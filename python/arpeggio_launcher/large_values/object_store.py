@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import functools
 import hashlib
 import hmac
@@ -14,12 +15,18 @@ from pathlib import Path
 from urllib.parse import SplitResult, parse_qsl, urlsplit
 
 from .. import shared_with_operator as shared
+from ..certificate_rules import describe_refusal
 from ..pod import Pod
 from .aws_hosts import aws_url_of
 from .store import StoreRefused, ValueStore
 from .temporary_keys import Keys, TemporaryKeys
 
+# A request fails when the store neither takes nor sends data for this long.
 TIMEOUT_SECONDS = 30
+# Python's timeout covers a whole `sendall`, so an upload is sent in chunks.
+UPLOAD_CHUNK_BYTES = 64 * 1024
+THROTTLED_STATUSES = (429, 503)
+OTHER_ENDPOINT = 'write a name of the certificate into the endpoint in the key values of the connection'
 
 
 class ObjectStore(ValueStore):
@@ -32,24 +39,37 @@ class ObjectStore(ValueStore):
         self._identity = TemporaryKeys(os.environ) if options.get('identity') else None
 
     def get(self, name: str) -> bytes:
-        return self._request('GET', name, b'')
+        status, content = self._request('GET', name)
+        if status != 200:
+            raise failure_of(self._server.netloc, status, content)
+        return content
 
     def put(self, name: str, content: bytes) -> None:
-        self._request('PUT', name, content)
+        """Cloud Storage and R2 allow one write a second to a name. A name is its content's digest, so one is enough."""
+        status, answer = self._request('PUT', name, content)
+        if status != 200 and not (status in THROTTLED_STATUSES and self._exists(name)):
+            raise failure_of(self._server.netloc, status, answer)
 
-    def _request(self, method: str, name: str, body: bytes) -> bytes:
+    def _exists(self, name: str) -> bool:
+        try:
+            return self._request('HEAD', name)[0] == 200
+        except (OSError, http.client.HTTPException):
+            return False
+
+    def _request(self, method: str, name: str, body: bytes = b'') -> tuple[int, bytes]:
         path = f'/{self._root}/{name}'
         headers = self._signed_headers(method, path, hashlib.sha256(body).hexdigest())
         connection = self._connect()
         try:
-            connection.request(method, path, body or None, headers)
+            connection.request(method, path, headers={**headers, 'content-length': str(len(body))})
+            _upload(connection, body)
             answer = connection.getresponse()
-            content = answer.read()
+            return answer.status, answer.read()
+        except ssl.SSLCertVerificationError as error:
+            refusal = describe_refusal(error, f'the value store at {self._server.netloc}', OTHER_ENDPOINT)
+            raise OSError(refusal or str(error)) from None
         finally:
             connection.close()
-        if answer.status != 200:
-            raise failure_of(self._server.netloc, answer.status, content)
-        return content
 
     def _connect(self) -> http.client.HTTPConnection:
         host, port = self._server.hostname or '', self._server.port
@@ -79,6 +99,14 @@ class ObjectStore(ValueStore):
             signature = hmac.new(signature, part.encode(), 'sha256').digest()
         proof = f'Credential={keys.access_key}/{scope}, SignedHeaders={names}, Signature={signature.hex()}'
         return {**headers, 'authorization': f'AWS4-HMAC-SHA256 {proof}'}
+
+
+def _upload(connection: http.client.HTTPConnection, body: bytes) -> None:
+    view = memoryview(body)
+    # A store that refuses an upload may answer and close before the end. Its answer says more than the broken pipe.
+    with contextlib.suppress(ConnectionError, ssl.SSLEOFError):
+        for start in range(0, len(view), UPLOAD_CHUNK_BYTES):
+            connection.send(view[start : start + UPLOAD_CHUNK_BYTES])
 
 
 @functools.lru_cache(1)
