@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { LongestFirst } from './test/support/longest-first.ts';
+import { BASELINE_PYTHON } from './test/support/python-interpreters.ts';
 import type { SuiteName } from './tools/test-run/request.mjs';
 import { patternsOf } from './tools/test-run/test-files.ts';
 
@@ -32,6 +33,9 @@ const withPrograms = {
   env: { PYTHONPATH: pythonStart },
 };
 
+/** The suites of `--rest` have micromamba, so their result need not depend on the machine's Python. */
+const pinnedPython = { ARPEGGIO_TEST_PYTHON: process.env['ARPEGGIO_TEST_PYTHON'] ?? BASELINE_PYTHON };
+
 export default defineConfig({
   test: {
     experimental,
@@ -44,9 +48,9 @@ export default defineConfig({
       suite('simulation', inOneProcess),
       suite('conformance'),
       suite('end-to-end', withPrograms),
-      suite('servers'),
-      suite('integration', withPrograms),
-      suite('cluster', { testTimeout: 900_000, hookTimeout: 1_800_000, fileParallelism: false }),
+      suite('servers', { env: pinnedPython }),
+      suite('integration', { ...withPrograms, env: { ...withPrograms.env, ...pinnedPython } }),
+      suite('cluster', { testTimeout: 900_000, hookTimeout: 1_800_000, fileParallelism: false, env: pinnedPython }),
     ],
   },
 });

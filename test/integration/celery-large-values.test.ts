@@ -12,6 +12,7 @@ import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { planWithIds } from '../support/given-ids.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
+import { NEWEST_PYTHON } from '../support/python-interpreters.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
@@ -60,6 +61,7 @@ describe.each(kinds)('the pool of an unmodified Celery %s with %s', (release, po
     [pod, worker] = await Promise.all([
       startLaunched({
         ...(pool === 'gevent' ? { requirements: withGreenPools } : { release }),
+        ...(release === '5.7.0' && { pythonVersion: NEWEST_PYTHON }),
         pool,
         app,
         redisUrl: url,

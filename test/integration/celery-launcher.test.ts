@@ -12,6 +12,7 @@ import { packLauncher } from '#operator/desired/runtimes/launcher.ts';
 import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import { celeryPython, runPython, withGreenPools, type CeleryRelease } from '../support/celery.ts';
 import { launchCelery, startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
+import { BASELINE_PYTHON, NEWEST_PYTHON, OLDEST_PYTHON } from '../support/python-interpreters.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const app = new URL('celery/pods.py', import.meta.url).pathname;
@@ -32,36 +33,44 @@ for each in [app.send_task('add', [1, n]) for n in range(10)]:
 print(min(later - earlier for earlier, later in zip(ends, ends[1:])))
 app.send_task('nap', ['a nap', .6]).get(timeout=60)`;
 
-test.each<[CeleryRelease, Pool]>([
-  ['5.7.0', 'prefork'],
-  ['5.7.0', 'solo'],
-  ['5.7.0', 'gevent'],
-  ['5.7.0', 'eventlet'],
-  ['5.6.3', 'threads'],
-  ['5.4.0', 'threads'],
-  ['5.2.7', 'prefork'],
-])('Celery %s with the pool %s runs task after task without a pause', async (release, pool) => {
-  const isGreen = pool === 'gevent' || pool === 'eventlet';
-  const options = { app, redisUrl: redis.url(), ...(isGreen ? { requirements: withGreenPools } : { release }) };
-  const pod = await startLaunched({ ...options, pool, podUid: `pod-${release}-${pool}` });
-  try {
-    // The text of the launcher would be there, and with Celery's own options the password.
-    const shown = readFileSync(`/proc/${pod.pid}/cmdline`, 'utf8').replaceAll('\0', ' ').trim();
-    expect(shown).toMatch(/^\S+python -m celery -A pods worker --pool \w+ --concurrency 1 -l INFO$/);
-    // Each pause would be a second or more. A busy machine may delay some tasks, not all.
-    expect(Number(await runPython(options, tenTasks)), pod.output()).toBeLessThan(0.9);
-    // The number of pods depends on how long tasks take.
-    const client = redis.client();
-    const reported = async (): Promise<{ ended: number; workedMs: number }> =>
-      JSON.parse((await client.get(`arp:w:pod-${release}-${pool}.1`)) ?? '{}') as never;
-    await expect.poll(async () => (await reported()).ended).toBe(12);
-    const { workedMs } = await reported();
-    expect(workedMs).toBeGreaterThanOrEqual(600);
-    expect(workedMs).toBeLessThan(60_000);
-  } finally {
-    await pod.stop(0);
-  }
-});
+test.each<[CeleryRelease, string, Pool]>([
+  ['5.7.0', NEWEST_PYTHON, 'prefork'],
+  ['5.7.0', NEWEST_PYTHON, 'solo'],
+  ['5.7.0', NEWEST_PYTHON, 'gevent'],
+  ['5.7.0', NEWEST_PYTHON, 'eventlet'],
+  ['5.6.3', BASELINE_PYTHON, 'threads'],
+  ['5.4.0', BASELINE_PYTHON, 'threads'],
+  ['5.2.7', OLDEST_PYTHON, 'prefork'],
+])(
+  'Celery %s on Python %s with the pool %s runs task after task without a pause',
+  async (release, pythonVersion, pool) => {
+    const isGreen = pool === 'gevent' || pool === 'eventlet';
+    const options = {
+      app,
+      pythonVersion,
+      redisUrl: redis.url(),
+      ...(isGreen ? { requirements: withGreenPools } : { release }),
+    };
+    const pod = await startLaunched({ ...options, pool, podUid: `pod-${release}-${pool}` });
+    try {
+      // The text of the launcher would be there, and with Celery's own options the password.
+      const shown = readFileSync(`/proc/${pod.pid}/cmdline`, 'utf8').replaceAll('\0', ' ').trim();
+      expect(shown).toMatch(/^\S+python -m celery -A pods worker --pool \w+ --concurrency 1 -l INFO$/);
+      // Each pause would be a second or more. A busy machine may delay some tasks, not all.
+      expect(Number(await runPython(options, tenTasks)), pod.output()).toBeLessThan(0.9);
+      // The number of pods depends on how long tasks take.
+      const client = redis.client();
+      const reported = async (): Promise<{ ended: number; workedMs: number }> =>
+        JSON.parse((await client.get(`arp:w:pod-${release}-${pool}.1`)) ?? '{}') as never;
+      await expect.poll(async () => (await reported()).ended).toBe(12);
+      const { workedMs } = await reported();
+      expect(workedMs).toBeGreaterThanOrEqual(600);
+      expect(workedMs).toBeLessThan(60_000);
+    } finally {
+      await pod.stop(0);
+    }
+  },
+);
 
 const uuids = ['MIG-a', 'MIG-b', 'MIG-c', 'MIG-d'];
 

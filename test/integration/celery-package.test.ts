@@ -5,10 +5,11 @@ import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
-import { runPython, type CeleryRelease } from '../support/celery.ts';
+import { runPython, type CeleryOptions } from '../support/celery.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
+import { NEWEST_PYTHON, OLDEST_PYTHON } from '../support/python-interpreters.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
@@ -31,12 +32,13 @@ afterAll(async () => {
 });
 
 describe.each([
-  { broker: 'Redis', db: 0, release: '5.7.0' },
-  { broker: 'RabbitMQ', db: 1, release: '5.2.7' },
-] as const)('an app with arpeggio_celery, on $broker with Celery $release', ({ broker, db, release }) => {
+  { broker: 'Redis', db: 0, release: '5.7.0', pythonVersion: NEWEST_PYTHON },
+  { broker: 'RabbitMQ', db: 1, release: '5.2.7', pythonVersion: OLDEST_PYTHON },
+] as const)('an app with arpeggio_celery, on $broker with Celery $release on Python $pythonVersion', (row) => {
+  const { broker, db, release, pythonVersion } = row;
   let worker: BoundProcess;
-  const servers = (): { app: string; release: CeleryRelease; redisUrl: string; amqpUrl: string | undefined } => ({
-    ...{ app, release, redisUrl: redis.url(db) },
+  const servers = (): CeleryOptions => ({
+    ...{ app, release, pythonVersion, redisUrl: redis.url(db) },
     amqpUrl: broker === 'Redis' ? undefined : rabbit.url,
   });
 

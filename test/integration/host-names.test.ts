@@ -15,6 +15,7 @@ import { startBoundProcess, type BoundProcess } from '../support/bound-process.t
 import { celeryPython } from '../support/celery.ts';
 import { makeCertificate, type TestCertificate } from '../support/certificate.ts';
 import { launchCelery } from '../support/launched-celery.ts';
+import { BASELINE_PYTHON, NEWEST_PYTHON } from '../support/python-interpreters.ts';
 import { otherServerPath } from '../support/redis-servers.ts';
 
 /** The servers have a trusted certificate for `localhost`, and none for their address. */
@@ -70,9 +71,14 @@ const rows = [
   },
 ];
 
-test.for(['5.2.7', '5.4.0', '5.6.3', '5.7.0'] as const)(
-  'with Celery %s, each connection of a pod checks the host name, whatever the app says',
-  async (release) => {
+test.for([
+  ['5.2.7', BASELINE_PYTHON],
+  ['5.4.0', BASELINE_PYTHON],
+  ['5.6.3', NEWEST_PYTHON],
+  ['5.7.0', NEWEST_PYTHON],
+] as const)(
+  'with Celery %s on Python %s, each connection of a pod checks the host name, whatever the app says',
+  async ([release, pythonVersion]) => {
     const folders = rows.map(({ keys }) => {
       const secret = join(folder, randomUUID());
       mkdirSync(secret);
@@ -82,7 +88,7 @@ test.for(['5.2.7', '5.4.0', '5.6.3', '5.7.0'] as const)(
     const words = ['-B', join(import.meta.dirname, 'celery/host_names.py'), ...folders];
     // Loading the public authorities for each connection would take most of the time.
     const env = { PYTHONPATH: join(REPOSITORY, 'python'), SSL_CERT_FILE: ca };
-    const { stdout } = await promisify(execFile)(await celeryPython({ release }), words, { env });
+    const { stdout } = await promisify(execFile)(await celeryPython({ release, pythonVersion }), words, { env });
     const told = ({ source }: RegExp): unknown => expect.stringMatching(`${source}.* a certificate for 127.0.0.1$`);
     expect(JSON.parse(stdout)).toEqual(
       rows.map(({ connected, refused }) => ({ connected, trouble: refused ? told(refused) : null })),

@@ -10,6 +10,7 @@ import { CliProcess, root } from '../scenarios/cli/process.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { celeryPython, exampleRequirements, plainCelery, withDjangoResults } from '../support/celery.ts';
 import { startLocalCelery } from '../support/local-celery.ts';
+import { NEWEST_PYTHON } from '../support/python-interpreters.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 
 const laptop = new URL('celery/laptop', import.meta.url).pathname;
@@ -28,7 +29,7 @@ let python: string;
 beforeAll(async () => {
   await once(ownServer.listen(0, '127.0.0.1'), 'listening');
   const OWN_SERVER = `127.0.0.1:${(ownServer.address() as AddressInfo).port}`;
-  python = await celeryPython({ requirements: plainCelery });
+  python = await celeryPython({ requirements: plainCelery, pythonVersion: NEWEST_PYTHON });
   const servers = { CELERY_BROKER_URL: `amqp://${OWN_SERVER}`, CELERY_RESULT_BACKEND: `redis://${OWN_SERVER}` };
   const VIRTUAL_ENV = dirname(dirname(python));
   env = { ...process.env, ...servers, OWN_SERVER, VIRTUAL_ENV, PYTHONDONTWRITEBYTECODE: '1' };
@@ -142,7 +143,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
     expect(told.slice(0, 5)).toEqual(
       [
         String.raw`SIGSEGV\)\.${frame}ctypes.string_at\(0\)\n[^]*Put breakpoint\(\) before it`,
-        String.raw`${frame}sys.exit\(3\)\nSystemExit: 3\nA task must not end its process`,
+        String.raw`${frame}sys.exit\(3\)\n +~+\^+\nSystemExit: 3\nA task must not end its process`,
         String.raw`exitcode 4\.${frame}os._exit\(4\)\nA task must not end its process`,
         String.raw`SIGKILL\)\.\nThe system kills a process so when memory runs out`,
         String.raw`ZeroDivisionError: division by zero${frame}return x / y\n`,

@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { Redis } from 'ioredis';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { startBoundProcess, type BoundProcess } from './bound-process.ts';
+import { BASELINE_PYTHON, NEWEST_PYTHON, OLDEST_PYTHON } from './python-interpreters.ts';
 import { pythonWith } from './python-venv.ts';
 
 const READY_WITHIN_MS = 150_000;
@@ -33,12 +34,22 @@ const releases = {
 
 export type CeleryRelease = keyof typeof releases;
 
+/** These do not work on every newer Python: kombu 5.2.4 cannot be imported on 3.12, and Celery 5.4 ends with 3.12. */
+const baselineOnlyReleases: readonly CeleryRelease[] = ['5.4.0', '5.2.7'];
+
+/** The Python version that a release needs. Undefined if the default will do. */
+export function requiredPythonOf(release: CeleryRelease): string | undefined {
+  return baselineOnlyReleases.includes(release) ? BASELINE_PYTHON : undefined;
+}
+
 export const testedReleases = Object.keys(releases) as readonly CeleryRelease[];
 
 export type CeleryOptions = {
   readonly release?: CeleryRelease;
   /** The packages of an app that brings its own, with Celery among them. They replace `release`. */
   readonly requirements?: readonly string[];
+  /** Such as `NEWEST_PYTHON`. Default: what the release needs, or else the default of `pythonWith`. */
+  readonly pythonVersion?: string;
   /**
    * The `.py` file whose `app` is the Celery application. It reads the URLs of broker and result store from the
    * environment.
@@ -156,14 +167,23 @@ export const plainCelery: readonly string[] = ['celery==5.7.0', 'kombu==5.7.0', 
 /** What the users of our fixture test with. It has no Celery, which a test adds in the release that it wants. */
 export const withPytest: readonly string[] = ['pytest==9.2.0', 'pytest-django==4.14.0'];
 
+/** The tools of `tools/checks/python.ts`, and what the tests in `python/tests` import. */
+export const withPythonChecks: readonly string[] = [
+  ...['ruff==0.17.8', 'mypy==2.5.0', 'pytest==9.2.0'],
+  ...['celery[redis]==5.7.0', 'kombu==5.7.0', 'redis==8.1.0'],
+];
+
 /** Independent readers of cron lines, with which ours is compared. */
 export const cronLibraries: readonly string[] = ['cronsim==2.9', 'croniter==8.0.1', 'tzdata==2026.6'];
 
 /** Creates the missing Python environments: those of all releases, and those for the example and for further pools. */
 export async function provideCelery(): Promise<void> {
   const all = [...Object.values(releases), exampleRequirements(), withGreenPools, withDjangoResults, withOpenTelemetry];
-  for (const requirements of [...all, withDjangoBeat, plainCelery, withPytest, cronLibraries])
-    await pythonWith(requirements);
+  for (const requirements of [...all, withDjangoBeat, withPytest]) await pythonWith(requirements, BASELINE_PYTHON);
+  for (const requirements of [releases['5.7.0'], plainCelery, withGreenPools, withPythonChecks])
+    await pythonWith(requirements, NEWEST_PYTHON);
+  await celeryPython({ release: '5.6.3', pythonVersion: NEWEST_PYTHON });
+  await celeryPython({ release: '5.2.7', pythonVersion: OLDEST_PYTHON });
 }
 
 /** The packages of `examples/celery-app`. */
@@ -174,9 +194,15 @@ export function exampleRequirements(): readonly string[] {
 
 export function celeryPython({
   release = '5.7.0',
-  requirements = releases[release],
-}: Pick<CeleryOptions, 'release' | 'requirements'>): Promise<string> {
-  return pythonWith(requirements);
+  pythonVersion = requiredPythonOf(release),
+  requirements = pythonVersion === OLDEST_PYTHON ? withOldestPython(release) : releases[release],
+}: Pick<CeleryOptions, 'release' | 'requirements' | 'pythonVersion'>): Promise<string> {
+  return pythonWith(requirements, pythonVersion);
+}
+
+/** Python 3.7 brings its own setuptools, and kombu reads entry points there through a backport. */
+function withOldestPython(release: CeleryRelease): readonly string[] {
+  return [...releases[release].filter((each) => !each.startsWith('setuptools')), 'importlib-metadata==4.13.0'];
 }
 
 export function moduleOf({ app }: Pick<CeleryOptions, 'app'>): string {

@@ -1,5 +1,6 @@
 import { freePort } from '../../tools/cluster/free-port.ts';
 import { startBoundProcess } from './bound-process.ts';
+import { BASELINE_PYTHON } from './python-interpreters.ts';
 import { pythonWith } from './python-venv.ts';
 
 const requirements = ['flower==2.2.0', 'celery[redis]==5.7.0', 'kombu==5.7.0', 'billiard==4.3.2', 'redis==8.1.0'];
@@ -13,7 +14,7 @@ export interface Flower {
 
 /** Creates Flower's Python environment, unless it is there. */
 export function provideFlower(): Promise<string> {
-  return pythonWith(requirements);
+  return pythonWith(requirements, BASELINE_PYTHON);
 }
 
 /** Starts an unmodified Flower and resolves when it answers. */

@@ -16,7 +16,8 @@ const makers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   'the newest Celery': async () => (await celery()).celeryPython({}),
   'the peers of our cron': async () => {
     await pythonWith((await celery()).cronLibraries);
-    await (await celery()).celeryPython({ release: '5.2.7' });
+    const { BASELINE_PYTHON, canProvidePython } = await import('../../test/support/python-interpreters.ts');
+    if (canProvidePython(BASELINE_PYTHON)) await (await celery()).celeryPython({ release: '5.2.7' });
   },
   "Redis's image": async () =>
     (await (await import('../../test/support/docker-engine.ts')).dockerAnswers()) &&

@@ -5,7 +5,15 @@ import { runChecks, staticChecks } from '../checks/checks.ts';
 import { ROOT, runAloud, runByLines } from '../../scripts/command.ts';
 import { TIMES_FILE, type FileTime } from './file-times.ts';
 import type { Batch } from './lanes.ts';
-import { failuresOf, tallyOf, type Failure, type Tally, type VitestReport } from './tally.ts';
+import {
+  failuresOf,
+  skippedTestsOf,
+  tallyOf,
+  type Failure,
+  type SkippedTest,
+  type Tally,
+  type VitestReport,
+} from './tally.ts';
 
 export type BatchResult = Tally & {
   readonly name: string;
@@ -13,6 +21,7 @@ export type BatchResult = Tally & {
   /** The share of the machine's cores that worked meanwhile. Near 1, only less work makes the run shorter. */
   readonly busyShare: number;
   readonly failures: readonly Failure[];
+  readonly skippedTests: readonly SkippedTest[];
   readonly times: readonly FileTime[];
 };
 
@@ -36,7 +45,8 @@ type Counted = Omit<BatchResult, 'name' | 'durationMs' | 'busyShare'>;
 async function runStatic(): Promise<Counted> {
   const outcomes = await runChecks(staticChecks);
   const failures = outcomes.filter(({ code }) => code !== 0).map(({ name }) => ({ file: 'static', test: name }));
-  return { passed: outcomes.length - failures.length, failed: failures.length, skipped: 0, failures, times: [] };
+  const tally = { passed: outcomes.length - failures.length, failed: failures.length, skipped: 0 };
+  return { ...tally, failures, skippedTests: [], times: [] };
 }
 
 async function runVitest({ suites, filesAtOnce }: Batch, files: readonly string[], isAlone: boolean): Promise<Counted> {
@@ -60,7 +70,8 @@ async function runVitest({ suites, filesAtOnce }: Batch, files: readonly string[
     });
     const [report] = jsonLines<VitestReport>(reportFile);
     const failures = failuresOf(report, code, paths).map(({ file, test }) => ({ file: relative(ROOT, file), test }));
-    return { ...tallyOf(report, code, paths), failures, times: jsonLines<FileTime>(timesFile) };
+    const skippedTests = skippedTestsOf(report).map((each) => ({ ...each, file: relative(ROOT, each.file) }));
+    return { ...tallyOf(report, code, paths), failures, skippedTests, times: jsonLines<FileTime>(timesFile) };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

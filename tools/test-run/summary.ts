@@ -2,8 +2,12 @@ import { durationText } from '../../scripts/command.ts';
 import { OTHER_SUITES, QUICK_SUITES, SUITES, type SuiteName } from './request.mjs';
 import type { BatchResult } from './run-batch.ts';
 
-/** A line for the batch, and one for each failure. Many files that failed in the same way have one line together. */
-export function batchText({ name, passed, failed, skipped, durationMs, busyShare, failures }: BatchResult): string {
+/**
+ * A line for the batch, one for each failure, and one for each test that the machine could not run. Many files that
+ * failed in the same way have one line together.
+ */
+export function batchText(result: BatchResult): string {
+  const { name, passed, failed, skipped, durationMs, busyShare, failures, skippedTests } = result;
   const mark = failed === 0 ? 'ok  ' : 'FAIL';
   const counts = `${passed} passed, ${failed} failed${skipped === 0 ? '' : `, ${skipped} skipped`}`;
   const busy = `${Math.round(100 * busyShare)} % busy`;
@@ -11,7 +15,8 @@ export function batchText({ name, passed, failed, skipped, durationMs, busyShare
   const said = [...Map.groupBy(failures, ({ test }) => test)].flatMap(([test, all]) =>
     all.length > 10 ? [`${all.length} files: ${test}`] : all.map(({ file }) => `${file}: ${test}`),
   );
-  return [line, ...said.map((text) => `         ${text}`)].join('\n');
+  const leftOut = skippedTests.map(({ file, test, reason }) => `left out: ${file}: ${test} (${reason})`);
+  return [line, ...[...said, ...leftOut].map((text) => `         ${text}`)].join('\n');
 }
 
 /** Which suites a run of these has left out, and the command that runs them. */

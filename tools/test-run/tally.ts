@@ -3,6 +3,9 @@ export type Tally = { readonly passed: number; readonly failed: number; readonly
 
 export type Failure = { readonly file: string; readonly test: string };
 
+/** A test that the machine could not run. */
+export type SkippedTest = Failure & { readonly reason: string };
+
 /** The part of vitest's JSON report that is read here. */
 export type VitestReport = {
   readonly numPassedTests: number;
@@ -13,7 +16,11 @@ export type VitestReport = {
     /** The path of the file. */
     readonly name: string;
     readonly status: string;
-    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
+    readonly assertionResults: readonly {
+      readonly fullName: string;
+      readonly status: string;
+      readonly meta?: { readonly skipReason?: string };
+    }[];
   }[];
 };
 
@@ -41,6 +48,15 @@ export function failuresOf(report: VitestReport | undefined, exitCode: number, f
   failures.push(...notRun(report, files).map((file) => ({ file, test: 'it did not run' })));
   if (failures.length > 0 || exitCode === 0) return failures;
   return files.map((file) => ({ file, test: 'Vitest failed outside of the tests, as it says above' }));
+}
+
+/** The tests that gave a reason for their skip. The others do not apply, such as to one kind of broker. */
+export function skippedTestsOf(report: VitestReport | undefined): SkippedTest[] {
+  return (report?.testResults ?? []).flatMap(({ name, assertionResults }) =>
+    assertionResults.flatMap(({ fullName, meta }) =>
+      meta?.skipReason === undefined ? [] : [{ file: name, test: fullName, reason: meta.skipReason }],
+    ),
+  );
 }
 
 function notRun(report: VitestReport | undefined, files: readonly string[]): readonly string[] {

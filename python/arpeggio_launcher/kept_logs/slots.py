@@ -124,7 +124,7 @@ def make_slots(path: str, count: int) -> Slots:
     try:
         with open(os.open(path, os.O_RDWR | os.O_CREAT | os.O_EXCL, 0o600), 'r+b') as file:
             # A write into a hole of the file would kill the process when the disk is full.
-            os.posix_fallocate(file.fileno(), 0, count * SLOT_BYTES)
+            os.posix_fallocate(file.fileno(), 0, count * SLOT_BYTES)  # type: ignore[attr-defined, unused-ignore]
             return Slots(mmap.mmap(file.fileno(), 0))
     except (OSError, AttributeError):
         remove_slots(path)

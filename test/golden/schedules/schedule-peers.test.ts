@@ -7,6 +7,7 @@ import { parseCronLine } from '#core/schedules/cron-line.ts';
 import { readTimetable, timesIn } from '#core/schedules/timetable.ts';
 import { Chance } from '../../../tools/simulation/kernel/chance.ts';
 import { celeryPython, cronLibraries } from '../../support/celery.ts';
+import { skipWithoutPythonFor } from '../../support/older-python.ts';
 import { pythonWith } from '../../support/python-venv.ts';
 
 function printedBy(python: string, script: string, input: unknown = null): unknown {
@@ -91,7 +92,8 @@ describe('the times of a cron line', () => {
   });
 });
 
-test.each(['5.7.0', '5.2.7'] as const)('each crontab of Celery %s becomes a line with its values and times', async (release) => {
+test.for(['5.7.0', '5.2.7'] as const)('each crontab of Celery %s becomes a line with its values and times', async (release, context) => {
+  skipWithoutPythonFor(release, context);
   const { conf, expected } = printedBy(await celeryPython({ release }), 'celery_crontabs.py') as {
     readonly conf: unknown;
     readonly expected: Readonly<Record<string, unknown>>;

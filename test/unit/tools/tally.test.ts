@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { failuresOf, sumOf, tallyOf, type VitestReport } from '../../../tools/test-run/tally.ts';
+import { batchText } from '../../../tools/test-run/summary.ts';
+import { failuresOf, skippedTestsOf, sumOf, tallyOf, type VitestReport } from '../../../tools/test-run/tally.ts';
 
 function report(statuses: string[], files: VitestReport['testResults'] = []): VitestReport {
   const count = (status: string): number => statuses.filter((one) => one === status).length;
@@ -54,4 +55,15 @@ describe('the tally of a suite', () => {
     expect(sumOf([one, one])).toEqual({ passed: 2, failed: 4, skipped: 6 });
     expect(sumOf([])).toEqual({ passed: 0, failed: 0, skipped: 0 });
   });
+});
+
+test('the summary names a test that the machine could not run, and none that does not apply', () => {
+  const assertionResults = [
+    { fullName: 'with Celery 5.2', status: 'skipped', meta: { skipReason: 'needs Python 3.11' } },
+    { fullName: 'only on Redis', status: 'skipped', meta: {} },
+  ];
+  const seen = report(['pending', 'pending'], [{ name: 'a.test.ts', status: 'passed', assertionResults }]);
+  const batch = { name: 'golden', durationMs: 1, busyShare: 1, failures: [], times: [] };
+  const [, ...lines] = batchText({ ...batch, ...tallyOf(seen, 0, []), skippedTests: skippedTestsOf(seen) }).split('\n');
+  expect(lines.map((line) => line.trim())).toEqual(['left out: a.test.ts: with Celery 5.2 (needs Python 3.11)']);
 });
