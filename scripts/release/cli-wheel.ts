@@ -114,7 +114,8 @@ const entryPoints = [
 /** It requires nothing: Celery is the app's, and pytest the user's. */
 function metadata(version: string, licenses: readonly ZippedFile[]): readonly string[] {
   return [
-    'Metadata-Version: 2.1',
+    // PyPI refuses License-File in older versions.
+    'Metadata-Version: 2.4',
     'Name: arpeggio-cli',
     `Version: ${pythonVersionOf(version)}`,
     'Summary: Runs, checks and tests Workflows of Arpeggio without a cluster',

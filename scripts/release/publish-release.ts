@@ -38,7 +38,13 @@ export async function publishRelease(folder: string, options: PublishOptions): P
     ...pushed.map((name) => `- \`${name}\``),
   ];
   const page = ['--repo', release.homepage, '--verify-tag', '--title', release.version, '--notes', notes.join('\n')];
+  if (isPrerelease(release.version)) page.push('--prerelease');
   console.log(`published ${(await runProgram('gh', ['release', 'create', options.tag, ...page, ...paths])).trim()}`);
+}
+
+/** By SemVer, as `1.0.0-rc.1`. GitHub does not infer that from the tag, and would show it as the latest release. */
+function isPrerelease(version: string): boolean {
+  return /^[\d.]+-/.test(version);
 }
 
 function chartNameOf({ registry, version }: Release): string {

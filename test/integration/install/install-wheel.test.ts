@@ -110,6 +110,13 @@ describe.concurrent('a new virtualenv with the wheel', { timeout: 600_000 }, () 
     ]);
   });
 
+  test("has metadata that passes PyPI's validation", async ({ expect }) => {
+    const validate = `import sys, zipfile, packaging.metadata
+for wheel in map(zipfile.ZipFile, sys.argv[1:]):
+    print(packaging.metadata.Metadata.from_email(wheel.read("arpeggio_cli-${version}.dist-info/METADATA")).name)`;
+    expect(await typed(`python -c '${validate}' dist/*.whl`, { cwd: folder, bin })).toBe('arpeggio-cli\n'.repeat(2));
+  });
+
   test('is on Windows one without the program, whose command says what to do', async ({ expect }) => {
     const target = join(folder, 'windows');
     const asOnWindows = `--platform win_amd64 --only-binary :all: --target ${target}`;

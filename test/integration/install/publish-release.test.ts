@@ -43,15 +43,15 @@ async function tinyImage(architecture: string) {
   return finishLayout(layout, [await emptyBase(layout, architecture)], version);
 }
 
-async function tinyRelease(owner: string): Promise<Release & { readonly folder: string }> {
+async function tinyRelease(owner: string, released = version): Promise<Release & { readonly folder: string }> {
   const [folder, place] = [scratch(), `${registry.host}/${owner}`];
   const imageOf = async (program: string, architecture: string) => {
     const { layout, digest } = await tinyImage(architecture);
     await writeTar(join(folder, `${program}.tar`), [{ name: '.', from: layout }]);
-    return { name: `${place}/${program}:${version}`, digest, file: `${program}.tar` };
+    return { name: `${place}/${program}:${released}`, digest, file: `${program}.tar` };
   };
   const images = { operator: await imageOf('operator', 'amd64'), worker: await imageOf('worker', 'arm64') };
-  const release = { version, homepage: 'https://github.localhost/Ann/tasks', registry: place, images };
+  const release = { version: released, homepage: 'https://github.localhost/Ann/tasks', registry: place, images };
   writeFileSync(join(folder, 'release.json'), JSON.stringify(release));
   const files = (await writeChart(release, folder, scratch())).map(({ name }) => name);
   writeChecksums(folder, [...files, 'operator.tar', 'worker.tar', 'release.json']);
@@ -81,8 +81,14 @@ test('the same files can be published again, also with a login, and GitHub hears
   expect(await pushedDigest(images.worker.name)).toBe(images.worker.digest);
   expect(publisher.onGitHub).toEqual({ files: {} });
   await publishRelease(folder, { key: publisher.key, tag: `v${version}` });
-  expect(publisher.onGitHub).toMatchObject({ tag_name: `v${version}`, draft: false });
+  expect(publisher.onGitHub).toMatchObject({ tag_name: `v${version}`, draft: false, prerelease: false });
   expect(publisher.outsideCalls).toEqual([]);
+});
+
+test('a release candidate is published as a prerelease', async () => {
+  const { folder } = await tinyRelease('candidate', '1.0.0-rc.1');
+  await publishRelease(folder, { key: publisher.key, tag: 'v1.0.0-rc.1' });
+  expect(publisher.onGitHub).toMatchObject({ tag_name: 'v1.0.0-rc.1', prerelease: true });
 });
 
 test("a mirror keeps the released chart's digests, and a tag or a digest of one's own drops them", async () => {
