@@ -6,20 +6,19 @@ import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import { ROOT } from './command.ts';
 import { embeddedPython } from './embedded-python.ts';
-import { bundledPackages, installedNodeLicense, nodeNotice, noticeOf, readLicense } from './licenses.ts';
+import { bundledPackages, nodeNotice, noticeOf, readLicense } from './licenses.ts';
 import { nodeFor, type NodePlatform } from './release/node-binary.ts';
-
-/** By this mark Node finds the place where it notes that it has a program inside. */
-const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
+import { nodeForSingleFile, SEA_FUSE } from './single-file-node.ts';
 
 /**
  * Makes `kubectl-arpeggio` as one executable file, for machines without Node: a Node with the program inside. By default
- * that is the Node that runs this script. One for another Linux must have the same version.
+ * it is for this machine. The Node for another Linux must have the same version as this machine's.
  */
 export async function makeSingleFile(target: string, version: string, platform?: NodePlatform): Promise<string> {
   const isForHere = platform === undefined || platform === `${process.platform}-${process.arch}`;
   const isForMac = isForHere && process.platform === 'darwin';
-  const node = isForHere ? { program: process.execPath, license: installedNodeLicense(ROOT) } : await nodeFor(platform);
+  const hostNode = await nodeForSingleFile();
+  const node = isForHere ? hostNode : await nodeFor(platform);
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-single-'));
   try {
     const [script, blob, settings] = ['main.cjs', 'main.blob', 'sea.json'].map((name) => join(folder, name)) as [
@@ -31,16 +30,18 @@ export async function makeSingleFile(target: string, version: string, platform?:
     // The compiled code is stored too, so that the program starts in half the time. It fits only this processor.
     const sea = { main: script, output: blob, disableExperimentalSEAWarning: true, useCodeCache: isForHere };
     writeFileSync(settings, JSON.stringify(sea));
-    execFileSync(process.execPath, ['--experimental-sea-config', settings], { stdio: 'pipe' });
+    // The blob and its code cache must come from the same Node that will read them.
+    execFileSync(hostNode.program, ['--experimental-sea-config', settings], { stdio: 'pipe' });
     const file = join(target, 'kubectl-arpeggio');
     const notice = noticeOf(packages.map((path) => readLicense(join(ROOT, path))));
     writeFileSync(`${file}.licenses.txt`, notice + nodeNotice(node.license));
     rmSync(file, { force: true });
     copyFileSync(node.program, file);
     chmodSync(file, 0o755);
+    if (isForMac) execFileSync('codesign', ['--remove-signature', file]);
     const postject = join(ROOT, 'node_modules/postject/dist/cli.js');
     const segment = isForMac ? ['--macho-segment-name', 'NODE_SEA'] : [];
-    const words = [postject, file, 'NODE_SEA_BLOB', blob, '--sentinel-fuse', fuse, ...segment];
+    const words = [postject, file, 'NODE_SEA_BLOB', blob, '--sentinel-fuse', SEA_FUSE, ...segment];
     await promisify(execFile)(process.execPath, words);
     if (isForMac) execFileSync('codesign', ['--sign', '-', '--force', file]);
     return file;

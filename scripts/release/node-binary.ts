@@ -35,6 +35,10 @@ const PINS: Readonly<Record<NodePlatform, Pin>> = {
   },
 };
 
+export function isNodePlatform(name: string): name is NodePlatform {
+  return Object.hasOwn(PINS, name);
+}
+
 /** The version on Linux. */
 export const NODE_VERSION: string = PINS['linux-x64'].version;
 
