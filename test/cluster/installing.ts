@@ -1,47 +1,86 @@
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { openCluster } from '#cli/kubectl/cluster.ts';
 import { awaitPods } from '../../tools/deploy/await-pods.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { WORKER_IMAGE } from '../../tools/cluster/images.ts';
+import { celeryPython } from '../support/celery.ts';
 import { commandsIn } from '../support/page-commands.ts';
-import { deployOfReadme, readmeBlock, restOfReadme } from './deploy-by-readme.ts';
+import { cleanDoctor, deployOfReadme, deployToRegistry, readmeBlock, restOfReadme } from './deploy-by-readme.ts';
 import { patiently, type EffectsLab } from './effects-lab.ts';
 
 const page = readFileSync(join(REPOSITORY, 'docs/start/installing.md'), 'utf8');
 
 export function testInstalling(lab: EffectsLab): void {
-  test('npm run deploy ends with a running operator, and again with one of other images', () => {
-    const [first, second] = lab.stage.deployed;
-    expect(first.said).toMatch(/^Context: +\S+[\s\S]*^Images: .* for (amd|arm)64\n.* is new/m);
-    expect(second.said).toContain('is upgraded and keeps its values');
-    const ours: unknown = expect.stringContaining(`${lab.stage.site.registry}/arpeggio/operator@sha256:`);
-    for (const { images } of [first, second]) expect(images).toEqual([ours, ours]);
-    expect(second.images).not.toContain(first.images[0]);
+  test('npm run deploy ends with a running operator without a registry, and again with one of other images from a registry', () => {
+    const { local, pushed } = lab.stage.installation;
+    expect(local.said).toMatch(/^Images: .* for (amd|arm)64\n +loaded into the kind cluster kind.*\n.* is new/m);
+    const loaded: unknown = expect.stringMatching(/^localhost\/arpeggio\/operator:.+-[\da-f]{12}$/);
+    expect(local.images).toEqual([loaded, loaded]);
+    expect(local.said).not.toMatch(/warning/i);
+    expect(pushed.said).toContain('is upgraded and keeps its values');
+    const pulled: unknown = expect.stringContaining(`${lab.stage.site.registry}/arpeggio/operator@sha256:`);
+    expect(pushed.images).toEqual([pulled, pulled]);
   });
 
-  test("README: a Celery app's first task has run after five commands, two of which are git clone and cd", async () => {
+  test("README: a Celery app's first task has run after five commands, two of which are git clone and cd", () => {
     expect(restOfReadme).toHaveLength(2);
     expect([deployOfReadme, ...restOfReadme].filter((command) => /[&|;<\n]/.test(command))).toEqual([]);
-    const [init = '', call = ''] = restOfReadme;
-    expect(await lab.stage.site.type(init)).toContain('WorkerPool tasks is applied');
-    expect(await lab.stage.site.type(call)).toBe('5\n');
-    expect(readmeBlock).toContain(`${call}\n5\n`);
+    const [init, call] = lab.stage.installation.outputs;
+    expect(init).toContain('WorkerPool tasks is applied');
+    expect(call).toMatch(/(^|\n)5\n$/);
+    expect(readmeBlock).toContain(`${restOfReadme[1]}\n5\n`);
+  });
+
+  test("after README's commands, neither doctor nor the dashboard shows a warning or an error", () => {
+    const { doctor, dashboardWarnings } = lab.stage.installation;
+    expect.soft(doctor).toMatch(cleanDoctor);
+    expect(dashboardWarnings).toEqual([]);
+  });
+
+  test('a Celery client on this machine works with exactly the settings that deploy and init print', async ({
+    onTestFinished,
+  }) => {
+    const { site, installation } = lab.stage;
+    const printed = /^Celery clients connect.*\n(?: .*\n)+/m.exec(installation.local.said)?.[0] ?? 'nothing';
+    // init adds the context to its commands.
+    expect(installation.outputs[0]?.replaceAll(/ --context=[\w.@-]+/g, '')).toContain(printed);
+    const password = await site.type(
+      `kubectl get secret arpeggio -n demo -o go-template='{{base64decode .data.broker}}'`,
+    );
+    expect(installation.local.said).not.toContain(new URL(password).password);
+
+    const lines = (pattern: RegExp): string => (printed.match(pattern) ?? []).map((line) => line.trim()).join('\n');
+    const folder = mkdtempSync(join(site.folder, 'client-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, 'settings.py'), lines(/^ +\w+_options = .*/gm));
+    const client = `from celery import Celery
+app = Celery(config_source="settings")
+app.connection_for_write().ensure_connection(max_retries=120, interval_start=0.5, interval_step=0)
+print(app.send_task("tasks.add", (20, 22)).get(timeout=240))`;
+    const shell = [
+      `exec 3>&1 > /dev/null; trap 'kill $(jobs -p)' EXIT`,
+      lines(/^ +(kubectl|export) .*/gm),
+      `cd ${folder} && ${await celeryPython({})} -c '${client}' >&3`,
+    ];
+    expect(await site.type(shell.join('\n'))).toBe('42\n');
   });
 
   // So `init --apply` runs a second time.
   test('docs/start/installing.md: every command works as it is written, and doctor finds nothing', async ({
     expect,
   }) => {
-    const [deploy, ...rest] = commandsIn(page);
-    expect(deploy).toBe(deployOfReadme);
+    const isDeploy = (command: string): boolean => command.startsWith('npm run deploy');
+    // These have run: a further upgrade would disturb the other tests.
+    expect(commandsIn(page).filter(isDeploy)).toEqual([deployOfReadme, deployToRegistry]);
+    const rest = commandsIn(page).filter((command) => !isDeploy(command));
     const doctor = rest.pop() ?? '';
     const said = await lab.stage.site.type(rest.join('\n'));
     for (const text of [page, said]) expect(text).toMatch(/\n5\n[\s\S]*\n385\n/);
     // For a moment after its last task, a queue's status still shows those that waited.
     const examine = (): Promise<string> => lab.stage.site.type(doctor).catch(String);
-    await expect.poll(examine, patiently).toMatch(/^(✔ Good .*\n){5,}$/);
+    await expect.poll(examine, patiently).toMatch(cleanDoctor);
   });
 }
 

@@ -11,11 +11,12 @@ import { archiveOf } from '../../tools/cluster/image-archive.ts';
 import { CELERY_APP_IMAGE } from '../../tools/cluster/images.ts';
 import { provideRedis } from '../../tools/cluster/local-images.ts';
 import { REDIS_IMAGE } from '../../tools/cluster/redis-image.ts';
-import { slotOf } from '../../tools/cluster/slot.ts';
+import { slotOf, type Slot } from '../../tools/cluster/slot.ts';
 import { readState } from '../../tools/cluster/state.ts';
 import { typed } from '../integration/install/users-shell.ts';
 import { pushBaseImage } from '../support/base-image.ts';
 import type { Registry } from '../support/registry.ts';
+import { addShopImage, poseAsKind, writeDocker } from './local-tools.ts';
 
 /** What a new user has: a cluster of two real nodes without Arpeggio, a registry, and a shell in the clone. */
 export interface Site {
@@ -56,6 +57,7 @@ export async function openSite(folder: string, registry: Registry): Promise<Site
     REGISTRY_AUTH_FILE: join(folder, 'auth.json'),
   };
   const shell = { cwd: REPOSITORY, bin: programsOf(folder, cluster, host), env };
+  await poseAsKind(join(folder, 'user'), slotIn(folder), kubectlFor(cluster));
   const platform = `linux/${process.arch === 'arm64' ? 'arm64' : 'amd64'}`;
   const type = (command: string): Promise<string> =>
     typed(command.replaceAll('registry.example', host).replace('linux/amd64', platform), shell);
@@ -66,12 +68,17 @@ export async function openSite(folder: string, registry: Registry): Promise<Site
 export async function loadShopImage({ folder, cluster, registry }: Site): Promise<void> {
   await cluster.loadImage(await buildCeleryImage());
   await nameOnNodes(folder, CELERY_APP_IMAGE, `${registry}/shop:1`);
+  await addShopImage(join(folder, 'user'));
+}
+
+function slotIn(folder: string): Slot {
+  const slot = readState(folder)?.slot;
+  if (slot === undefined) throw new Error(`${folder} holds no full cluster`);
+  return slotOf(slot);
 }
 
 async function nameOnNodes(folder: string, image: string, name: string): Promise<void> {
-  const slot = readState(folder)?.slot;
-  if (slot === undefined) throw new Error(`${folder} holds no full cluster`);
-  await Promise.all(NODES.map((node) => nameImage(slotOf(slot), node, image, name)));
+  await Promise.all(NODES.map((node) => nameImage(slotIn(folder), node, image, name)));
 }
 
 /** The first folder of the user's PATH, which so gets the plugin. Its `docker` is buildah, which needs no engine. */
@@ -80,10 +87,7 @@ function programsOf(folder: string, cluster: Cluster, registry: string): string 
   const bin = join(user, 'bin');
   mkdirSync(bin, { recursive: true });
   for (const name of ['kubectl', 'helm'] as const) symlinkSync(cluster[name], join(bin, name));
-  writeFileSync(join(user, 'registries.conf'), `[[registry]]\nlocation = "${registry}"\ninsecure = true\n`);
-  const places = `--root ${user}/images --runroot ${user}/run --registries-conf ${user}/registries.conf`;
-  const buildah = `BUILDAH_ISOLATION=chroot exec buildah --storage-driver vfs ${places} "$@"`;
-  writeFileSync(join(bin, 'docker'), `#!/bin/sh\n${buildah}\n`, { mode: 0o755 });
+  writeDocker(user, registry);
   return bin;
 }
 

@@ -7,7 +7,7 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { buildImage } from '../../tools/cluster/image-archive.ts';
 import { buildImages, OPERATOR_IMAGE, WORKER_IMAGE, type Image } from '../../tools/cluster/images.ts';
 import { openKubeApi, type KubeApi } from '../../tools/cluster/kube-api.ts';
-import { installAndUpgrade, type Deployed } from './deploy-by-readme.ts';
+import { installAndUpgrade, type Installation } from './deploy-by-readme.ts';
 import { allOf, loadShopImage, type Site } from './site.ts';
 
 export const EFFECTS_IMAGE = 'arpeggio.dev/effects:1';
@@ -15,7 +15,7 @@ export const EFFECTS_IMAGE = 'arpeggio.dev/effects:1';
 /** A cluster of two real nodes, with Arpeggio from `npm run deploy` and the images of all tests. */
 export interface Stage {
   readonly site: Site;
-  readonly deployed: readonly [Deployed, Deployed];
+  readonly installation: Installation;
   readonly folder: string;
   readonly cluster: Cluster;
   /** For what a person does. To look again and again, use `api` and `redis`: each kubectl is a process to start. */
@@ -36,16 +36,16 @@ export async function openStage(site: Site, namespaces: readonly string[]): Prom
   const loadImagesOfTasks = async (): Promise<void> => {
     // The operator's comes from the registry.
     for (const image of await buildTestImages()) if (image.name !== OPERATOR_IMAGE) await cluster.loadImage(image);
-    await loadShopImage(site);
   };
-  const [deployed] = await allOf(installAndUpgrade(site, namespaces), loadImagesOfTasks());
+  await loadShopImage(site);
+  const [installation] = await allOf(installAndUpgrade(site, namespaces), loadImagesOfTasks());
   const api = openKubeApi(cluster.kubeconfigPath);
   const redis = await connectRedis(api);
   const leave = (): void => {
     redis.disconnect();
     api.close();
   };
-  return { site, deployed, folder, cluster, kubectl, api, redis, leave };
+  return { site, installation, folder, cluster, kubectl, api, redis, leave };
 }
 
 /** Does for the node `gpu` what a device plugin would do. */

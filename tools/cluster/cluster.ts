@@ -57,7 +57,7 @@ export async function openFullCluster(folder: string): Promise<Cluster> {
 export async function loadImages(cluster: Cluster): Promise<Image[]> {
   if (!cluster.takesImages) {
     say(
-      'ARPEGGIO_LOAD_IMAGE is not set: the nodes must have the images or pull them from a registry (docs/contribute/clusters.md)',
+      'this is no local cluster, and ARPEGGIO_LOAD_IMAGE is not set: the nodes must have the images or pull them from a registry (docs/contribute/clusters.md)',
     );
     return IMAGE_NAMES.map((name) => ({ name, archive: '' }));
   }

@@ -1,22 +1,26 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
+import { openCluster } from '#cli/kubectl/cluster.ts';
 import { clientPrograms, controlPlaneBinary } from './binary.ts';
-import { findProgram, quoted, runCommand } from './command.ts';
+import { findProgram } from './command.ts';
 import { cacheFolder } from './folders.ts';
-import type { Image } from './images.ts';
+import { findImageLoader } from './image-loader.ts';
 import type { Cluster } from './running-cluster.ts';
 
 /**
- * The cluster of the current context in the user's kubeconfig (`KUBECONFIG`, by default `~/.kube/config`). The command
- * in `ARPEGGIO_LOAD_IMAGE` loads images into its nodes; `{archive}` and `{image}` in it are replaced by the archive's
- * path and the image's name. Without that command the images must be there already, or in a registry from which the
- * nodes pull.
+ * The cluster of the current context in the user's kubeconfig (`KUBECONFIG`, by default `~/.kube/config`). If it is no
+ * local cluster and `ARPEGGIO_LOAD_IMAGE` is not set, its nodes must have the images already, or pull them.
  */
 export async function existingCluster(): Promise<Cluster> {
   const kubeconfigPath = currentKubeconfig();
-  const takesImages = (process.env['ARPEGGIO_LOAD_IMAGE'] ?? '') !== '';
-  return { kubeconfigPath, takesImages, ...(await programs()), loadImage: (image) => loadByCommand(image) };
+  const { client, context } = openCluster({ kubeconfig: kubeconfigPath });
+  const loader = await findImageLoader(client, context).finally(() => client.close());
+  await loader?.check();
+  const loadImage: Cluster['loadImage'] = async (image) => {
+    await loader?.load(image);
+  };
+  return { kubeconfigPath, takesImages: loader !== undefined, ...(await programs()), loadImage };
 }
 
 async function programs(): Promise<{ kubectl: string; helm: string }> {
@@ -36,23 +40,4 @@ function currentKubeconfig(): string {
   if (!existsSync(path))
     throw new Error(`ARPEGGIO_CLUSTER=existing, and there is no kubeconfig at ${path}; set KUBECONFIG`);
   return path;
-}
-
-/**
- * The command that loads an image, with quoted values in place of `{archive}` and `{image}`. A shell runs it, so it may
- * be a pipeline.
- */
-export function loadCommand(template: string, { archive, name }: Image): string {
-  if (!/\{(archive|image)\}/.test(template)) {
-    throw new Error(
-      `ARPEGGIO_LOAD_IMAGE is "${template}" and names neither {archive} nor {image}; see docs/contribute/clusters.md`,
-    );
-  }
-  return template.replaceAll('{archive}', quoted(archive)).replaceAll('{image}', quoted(name));
-}
-
-async function loadByCommand(image: Image): Promise<void> {
-  const template = process.env['ARPEGGIO_LOAD_IMAGE'];
-  if (template === undefined || template === '') return;
-  await runCommand('sh', ['-c', loadCommand(template, image)]);
 }

@@ -45,7 +45,7 @@ function folderWith(what: string, folder: string, name: string | undefined): Loa
  * there.
  */
 export async function loadIntoCluster(folder: string, loadable: Loadable): Promise<readonly string[]> {
-  const load = process.env['ARPEGGIO_CLUSTER'] === 'existing' ? await byCommand() : intoNodes(folder);
+  const load = process.env['ARPEGGIO_CLUSTER'] === 'existing' ? await intoExisting() : intoNodes(folder);
   const image =
     loadable.kind === 'Archive'
       ? { name: '', archive: loadable.archive }
@@ -67,11 +67,11 @@ function intoNodes(folder: string): Load {
   };
 }
 
-async function byCommand(): Promise<Load> {
+async function intoExisting(): Promise<Load> {
   const cluster = await existingCluster();
   if (!cluster.takesImages)
     throw new Error(
-      'ARPEGGIO_LOAD_IMAGE is not set: it is the command that loads an image (docs/contribute/clusters.md)',
+      'this is no local cluster, so set ARPEGGIO_LOAD_IMAGE to the command that loads an image (docs/contribute/clusters.md)',
     );
   return async (image) => {
     await cluster.loadImage(image);

@@ -9,7 +9,7 @@ export type Cluster = {
   /** The client programs for this cluster: the user's own if installed, else ours. */
   readonly kubectl: string;
   readonly helm: string;
-  /** False if images must come from a registry, which is so for an existing cluster without `ARPEGGIO_LOAD_IMAGE`. */
+  /** False if images must come from a registry: for an existing cluster that has no `ImageLoader`. */
   readonly takesImages: boolean;
   /** Loads every image of this archive into every node. */
   loadImage(image: Image): Promise<void>;

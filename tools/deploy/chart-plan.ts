@@ -1,5 +1,6 @@
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Helm } from './helm.ts';
+import { LOCAL_REPOSITORY, localTag } from './local-images.ts';
 import type { Request } from './request.ts';
 
 /** What Helm will be asked for, as far as it is known before the images are built. */
@@ -57,6 +58,7 @@ export function connectedIn(objects: readonly KubeObject[]): readonly string[] {
 
 interface Container {
   readonly image: string;
+  readonly imagePullPolicy?: string;
   readonly env?: readonly { readonly name: string; readonly value?: string }[];
 }
 
@@ -64,13 +66,19 @@ interface Workload extends KubeObject {
   readonly spec?: { readonly template?: { readonly spec?: { readonly containers?: readonly Container[] } } };
 }
 
+const workerImageOf = ({ env = [] }: Container): string | undefined =>
+  env.find(({ name }) => name === 'ARPEGGIO_WORKER_IMAGE')?.value;
+
+export function operatorContainerOf(objects: readonly Workload[]): Container | undefined {
+  return objects.flatMap(({ spec }) => spec?.template?.spec?.containers ?? []).find(workerImageOf);
+}
+
 /** Ours lies beside the operator's image, the earlier or the new one. Users call their images `worker` too. */
-function ownWorkerImageOf(objects: readonly Workload[], { helmValues, registry }: Request): string | undefined {
-  const workerOf = ({ env = [] }: Container): string | undefined =>
-    env.find(({ name }) => name === 'ARPEGGIO_WORKER_IMAGE')?.value;
-  const operator = objects.flatMap(({ spec }) => spec?.template?.spec?.containers ?? []).find(workerOf);
+function ownWorkerImageOf(objects: readonly Workload[], request: Request): string | undefined {
+  const { helmValues, registry = LOCAL_REPOSITORY } = request;
+  const operator = operatorContainerOf(objects);
   if (operator === undefined) return undefined;
-  const image = workerOf(operator) ?? '';
+  const image = workerImageOf(operator) ?? '';
   const ours = [operator.image.replace(/[^/]*$/, 'worker'), `${registry}/worker`];
   const isTyped = helmValues.some((word) => /[=,]workerImage=[^,]/.test(word));
   return isTyped || !ours.includes(image.replace(/[:@][^/]*$/, '')) ? image : undefined;
@@ -81,13 +89,17 @@ export interface Digests {
   readonly worker: string;
 }
 
-/** By their digests, so that other images of the same version replace the pods, and the same images do not. */
-export function imageValues(registry: string, digests: Digests, { ownWorkerImage }: ChartPlan): readonly string[] {
-  const [host = '', ...path] = registry.split('/');
+/** Names the images by their content, so that other images of the same version replace the pods, and the same do not. */
+export function imageValues({ registry }: Request, digests: Digests, { ownWorkerImage }: ChartPlan): readonly string[] {
+  const repository = registry ?? LOCAL_REPOSITORY;
+  const [host = '', ...path] = repository.split('/');
+  const isLocal = registry === undefined;
+  const worker = isLocal ? `worker:${localTag(digests.worker)}` : `worker@${digests.worker}`;
   return [
     `image.registry=${host}`,
     `image.repository=${[...path, 'operator'].join('/')}`,
-    `image.digest=${digests.operator}`,
-    `workerImage=${ownWorkerImage ?? `${registry}/worker@${digests.worker}`}`,
+    // The chart prefers a digest to a tag, so that of an earlier push must be cleared.
+    ...(isLocal ? [`image.tag=${localTag(digests.operator)}`, 'image.digest='] : [`image.digest=${digests.operator}`]),
+    `workerImage=${ownWorkerImage ?? `${repository}/${worker}`}`,
   ].map((value) => `--set-string=${value}`);
 }

@@ -5,11 +5,11 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readClusterObject, readObject } from '#io/kube/verbs.ts';
 import { ARCHITECTURES, type Architecture } from '../../scripts/images/build-images.ts';
+import { nodeResource } from '../cluster/image-loader.ts';
 
 /** As `kubeVersion` of the chart. */
 export const OLDEST_KUBERNETES = '1.31';
 
-const nodes = { group: '', version: 'v1', plural: 'nodes', kind: 'Node' };
 const claims = { group: '', version: 'v1', plural: 'persistentvolumeclaims', kind: 'PersistentVolumeClaim' };
 const classes = { group: 'storage.k8s.io', version: 'v1', plural: 'storageclasses', kind: 'StorageClass' };
 
@@ -28,7 +28,7 @@ interface Node extends KubeObject {
 
 /** All of them where no node can be seen: an autoscaler may bring any. Rejects if no node can run the images. */
 export async function architecturesOfNodes(client: KubeClient): Promise<readonly Architecture[]> {
-  const listed = await unlessForbidden(listObjects<Node>(client, { resource: nodes }));
+  const listed = await unlessForbidden(listObjects<Node>(client, { resource: nodeResource }));
   const platforms = (listed?.objects ?? []).flatMap(({ status }) => {
     const { operatingSystem = '', architecture = '' } = status?.nodeInfo ?? {};
     return architecture === '' ? [] : [`${operatingSystem}/${architecture}`];

@@ -8,12 +8,14 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { createObject } from '#io/kube/verbs.ts';
 import { buildImages, type BuildOptions } from '../../scripts/images/build-images.ts';
+import type { Image } from '../../scripts/images/image-layout.ts';
 import { parseImageName } from '../../scripts/images/image-name.ts';
 import { pushImage } from '../../scripts/images/push-image.ts';
 import { step } from '../demo/step.ts';
 import { awaitPods } from './await-pods.ts';
 import { imageValues, type Digests } from './chart-plan.ts';
-import { installPlugin } from './plugin.ts';
+import { loadAppImage, loadOwnImages } from './local-images.ts';
+import { buildPlugin, installPlugin } from './plugin.ts';
 import type { Plan } from './preflight.ts';
 import type { Request } from './request.ts';
 
@@ -21,11 +23,16 @@ const DATA_API_WITHIN_MS = 60_000;
 
 /** Carries out the plan. `scratch` is an empty folder. */
 export async function deploy(request: Request, plan: Plan, scratch: string): Promise<void> {
-  const { pluginFolder } = plan;
-  const plugin = pluginFolder === undefined ? undefined : installPlugin(pluginFolder, join(scratch, 'plugin'));
-  // It is built meanwhile, and its failure is told in its turn.
-  plugin?.catch(() => undefined);
-  const digests = await buildAndPush(request, plan, scratch);
+  const { pluginFolder, architectures } = plan;
+  // Everything is built before the cluster changes, so a build that fails leaves no partial installation.
+  const [images, plugin] = await step(`build the images${pluginFolder === undefined ? '' : ' and the plugin'}`, () =>
+    Promise.all([
+      buildImages({ folder: join(scratch, 'images'), architectures, ...baseOptionsOf(request) }),
+      pluginFolder === undefined ? undefined : buildPlugin(join(scratch, 'plugin')),
+    ]),
+  );
+  await deliverImages(request, plan, images, scratch);
+  const digests = { operator: images.operator.digest, worker: images.worker.digest };
   await step(`${plan.chart.isUpgrade ? 'upgrade' : 'install'} the chart`, () => applyChart(request, plan, digests));
   await step('wait for the pods', async () => {
     const { client } = plan.cluster;
@@ -36,24 +43,30 @@ export async function deploy(request: Request, plan: Plan, scratch: string): Pro
     if (hasDataApi && !(await dataApiAnswers(client)))
       say('warning: the API server does not reach the data API; workflows run without it: docs/watch/data-api.md');
   });
-  if (plugin !== undefined) await step('install the plugin', () => plugin);
+  if (plugin !== undefined && pluginFolder !== undefined)
+    await step('install the plugin', () => installPlugin(plugin, pluginFolder));
 }
 
-async function buildAndPush(request: Request, { architectures }: Plan, folder: string): Promise<Digests> {
-  const { registry, plainHttp } = request;
-  const { operator, worker } = await step('build the images', () =>
-    buildImages({ folder: join(folder, 'images'), architectures, ...baseOptionsOf(request) }),
-  );
-  await step('push them', async () => {
-    await pushImage(operator, `${registry}/operator:${version()}`, defined({ plainHttp }));
-    await pushImage(worker, `${registry}/worker:${version()}`, defined({ plainHttp }));
-  });
-  return { operator: operator.digest, worker: worker.digest };
+async function deliverImages(
+  { registry = '', plainHttp, loadImage = [] }: Request,
+  { local }: Plan,
+  images: Readonly<Record<'operator' | 'worker', Image>>,
+  scratch: string,
+): Promise<void> {
+  if (local === undefined) {
+    await step('push the images', async () => {
+      for (const [program, image] of Object.entries(images))
+        await pushImage(image, `${registry}/${program}:${version()}`, defined({ plainHttp }));
+    });
+    return;
+  }
+  await step('load the images into the nodes', () => loadOwnImages(local, images, scratch));
+  for (const name of loadImage) await step(`load ${name}`, () => loadAppImage(local, name, scratch));
 }
 
 /** `--plain-http` is about the user's registry. The login for a mirror elsewhere must not go without TLS. */
 export function baseOptionsOf(request: Request): Pick<BuildOptions, 'baseImage' | 'plainHttp'> {
-  const { registry, baseImage, plainHttp = false } = request;
+  const { registry = '', baseImage, plainHttp = false } = request;
   if (baseImage === undefined) return {};
   return { baseImage, plainHttp: plainHttp && parseImageName(baseImage).host === registry.split('/')[0] };
 }
@@ -65,7 +78,7 @@ export async function applyChart(request: Request, plan: Plan, digests: Digests)
       if (!isKubeError(error, 'AlreadyExists')) throw error;
     });
   const ownership = request.takeOwnership ? ['--take-ownership'] : [];
-  await helm.upgrade([...chart.values, ...imageValues(request.registry, digests, chart), ...ownership]);
+  await helm.upgrade([...chart.values, ...imageValues(request, digests, chart), ...ownership]);
 }
 
 /** It registers itself after its start. On some clusters a firewall keeps the API server from it for ever. */

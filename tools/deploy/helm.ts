@@ -41,6 +41,11 @@ export class Helm {
     throw new Error(`helm has the version ${version ?? 'unknown'}; ${WAY_TO_HELM}`);
   }
 
+  /** Whether this Helm has `--take-ownership`. */
+  get canTakeOwnership(): boolean {
+    return this.version.localeCompare('3.17', 'en', { numeric: true }) >= 0;
+  }
+
   /** Oldest first. Empty before the first installation. */
   async history(): Promise<readonly Revision[]> {
     try {

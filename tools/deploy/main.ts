@@ -3,20 +3,23 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { CommanderError } from 'commander';
 import { failureText } from '#cli/kubectl/failure-text.ts';
+import { readClientSettings } from '#cli/kubectl/read-client-settings.ts';
 import { version } from '#cli/version.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { shellWord } from '#core/why/commands.ts';
 import { endOnSignals } from '../../scripts/command.ts';
 import { connectedIn } from './chart-plan.ts';
 import { deploy } from './deploy.ts';
+import { LOCAL_REPOSITORY } from './local-images.ts';
 import { preflight, type Plan } from './preflight.ts';
 import { readRequest, type Request } from './request.ts';
 
-function planText({ registry, release, namespace, redis }: Request, plan: Plan): string {
-  const { architectures, chart, helm, pluginFolder } = plan;
+function planText({ registry = LOCAL_REPOSITORY, loadImage, release, namespace, redis }: Request, plan: Plan): string {
+  const { architectures, chart, helm, local, pluginFolder } = plan;
   const how = chart.isUpgrade ? 'is upgraded and keeps its values' : 'is new';
   return [
     `Images:     ${registry}/operator and ${registry}/worker, ${version()} for ${architectures.join(' and ')}`,
+    local && `            loaded into ${local.loader.target}${loadImage ? `, with ${loadImage.join(', ')}` : ''}`,
     `Release:    ${release} in namespace ${namespace} ${how} (Helm ${helm.version})`,
     chart.ownWorkerImage && `            workerImage stays ${chart.ownWorkerImage}`,
     redis && `Redis:      for trying out, with a connection in ${redis.join(', ')}`,
@@ -26,18 +29,26 @@ function planText({ registry, release, namespace, redis }: Request, plan: Plan):
     .join('\n');
 }
 
-function wayOn({ registry, redis, context, kubeconfig }: Request, { chart }: Plan): string {
-  const [connected] = redis ?? connectedIn(chart.objects);
-  const given = Object.entries({ context, kubeconfig }).flatMap(([name, value]) =>
+async function nextSteps(request: Request, { chart, cluster }: Plan): Promise<string> {
+  const { registry = LOCAL_REPOSITORY, redis, loadImage: [image = 'IMAGE'] = [], context, kubeconfig } = request;
+  const [namespace, ...otherNamespaces] = redis ?? connectedIn(chart.objects);
+  const flags = Object.entries({ context, kubeconfig }).flatMap(([name, value]) =>
     value === undefined ? [] : [`--${name}=${shellWord(value)}`],
   );
-  const where = ['-n', connected ?? 'NAMESPACE', ...given].join(' ');
-  const connection =
-    connected === undefined ? '\nA namespace needs a connection to a Redis first: docs/operate/connections.md' : '';
-  return `
-The operator runs. docs/start/installing.md leads to a first result.${connection}
-  A Celery app:      kubectl arpeggio init IMAGE --app APP --apply ${where}
-  TypeScript tasks:  build your image FROM ${registry}/worker:${version()}`;
+  const kubectl = (args: string): string => ['kubectl', args, ...flags].join(' ');
+  const clients =
+    namespace === undefined
+      ? ['A namespace needs a connection to a Redis first: docs/operate/connections.md']
+      : await readClientSettings(cluster.client, { namespace, name: 'arpeggio' }, kubectl);
+  return [
+    '\nThe operator runs. docs/start/installing.md leads to a first result.',
+    `  A Celery app:      ${kubectl(`arpeggio init ${image} --app APP --apply -n ${namespace ?? 'NAMESPACE'}`)}`,
+    `  TypeScript tasks:  build your image FROM ${registry}/worker:${version()}\n`,
+    ...clients,
+    ...(otherNamespaces.length > 0
+      ? [`  For ${otherNamespaces.join(', ')}, write that name in place of ${namespace}.`]
+      : []),
+  ].join('\n');
 }
 
 async function main(): Promise<void> {
@@ -56,10 +67,10 @@ async function carryOut(request: Request, plan: Plan): Promise<void> {
   try {
     await deploy(request, plan, scratch);
   } catch (error) {
-    const again = 'What was done stays. Run the command again when that is mended.';
+    const again = 'What was done stays. Run the command again when that is fixed.';
     throw new Error(`${failureText(error) ?? errorText(error)}\n${again}`, { cause: error });
   }
-  console.log(wayOn(request, plan));
+  console.log(await nextSteps(request, plan));
 }
 
 endOnSignals();

@@ -1,7 +1,9 @@
-import { accessSync, constants, copyFileSync, existsSync, mkdirSync, renameSync } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
+import { copyFile, mkdir, rename } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
 import { runQuietly } from '../../scripts/command.ts';
+import { runCommand } from '../cluster/command.ts';
 
 const PLUGIN = 'kubectl-arpeggio';
 
@@ -33,17 +35,21 @@ function isWritable(folder: string): boolean {
   }
 }
 
-/** Installs it as one file that needs neither Node nor this clone, and resolves to its path. */
-export async function installPlugin(folder: string, scratch: string): Promise<string> {
+/** Builds it as one file that needs neither Node nor this clone, checks that it starts, and resolves to its path. */
+export async function buildPlugin(scratch: string): Promise<string> {
   const { code, output } = await runQuietly({
     name: PLUGIN,
     argv: ['node', 'scripts/package.ts', scratch, '--single-file'],
   });
   if (code !== 0) throw new Error(`the plugin cannot be built: ${output.trim()}`);
-  const [file, unfinished] = [join(folder, PLUGIN), join(folder, `.${PLUGIN}.part`)];
-  mkdirSync(folder, { recursive: true });
+  await runCommand(join(scratch, PLUGIN), ['--help']);
+  return join(scratch, PLUGIN);
+}
+
+export async function installPlugin(built: string, folder: string): Promise<void> {
+  const unfinished = join(folder, `.${PLUGIN}.part`);
+  await mkdir(folder, { recursive: true });
   // The old one may be running, or be a link into a package.
-  copyFileSync(join(scratch, PLUGIN), unfinished);
-  renameSync(unfinished, file);
-  return file;
+  await copyFile(built, unfinished);
+  await rename(unfinished, join(folder, PLUGIN));
 }

@@ -1,5 +1,6 @@
 import type { ContainerState } from '#cli/kubectl/init/pod-ending.ts';
 import type { KubeObject } from '#io/kube/object.ts';
+import { LOCAL_REPOSITORY } from './local-images.ts';
 
 interface Container {
   readonly name: string;
@@ -35,7 +36,9 @@ export function troubleOf({ metadata, status }: Pod): PodTrouble | undefined {
 function containerTrouble(pod: string, container: Container): PodTrouble | undefined {
   const { reason = '', message = reason } = container.state?.waiting ?? {};
   if (PULLS.test(reason) && !message.includes('pull QPS exceeded')) {
-    const way = `The nodes must reach the registry by that name. If it asks for a login, make a Secret of type docker-registry beside the pod, and add --set 'imagePullSecrets[0].name=SECRET'`;
+    const way = container.image.startsWith(`${LOCAL_REPOSITORY}/`)
+      ? 'The node does not have the loaded image. Its disk may be full: the kubelet then deletes unused images'
+      : `The nodes must reach the registry by that name. If it asks for a login, make a Secret of type docker-registry beside the pod, and add --set 'imagePullSecrets[0].name=SECRET'`;
     return { sentence: `${pod} cannot pull ${container.image}: ${message.replaceAll(container.image, '…')}\n${way}` };
   }
   if (!STARTS.test(reason)) return crashOf(pod, container);

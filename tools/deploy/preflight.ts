@@ -5,10 +5,20 @@ import { errorText } from '#core/base/error-text.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Architecture } from '../../scripts/images/build-images.ts';
 import { checkPush } from '../../scripts/images/push-image.ts';
+import { nodeForSingleFile } from '../../scripts/single-file-node.ts';
 import { findProgram } from '../cluster/command.ts';
-import { nothingEarlier, planChart, readEarlier, type ChartPlan } from './chart-plan.ts';
-import { absentNamespaces, architecturesOfNodes, storageLacks, versionLacks, versionOf } from './cluster-needs.ts';
+import { findImageLoader } from '../cluster/image-loader.ts';
+import { nothingEarlier, operatorContainerOf, planChart, readEarlier, type ChartPlan } from './chart-plan.ts';
+import {
+  absentNamespaces,
+  architecturesOfNodes,
+  storageLacks,
+  unlessForbidden,
+  versionLacks,
+  versionOf,
+} from './cluster-needs.ts';
 import { Helm } from './helm.ts';
+import { checkAppImage, findEngine, type LocalDelivery } from './local-images.ts';
 import { rightLacks } from './needed-rights.ts';
 import { pluginFolderOf } from './plugin.ts';
 import type { Request } from './request.ts';
@@ -19,6 +29,8 @@ interface OnCluster {
   readonly chart: ChartPlan;
   readonly architectures: readonly Architecture[];
   readonly newNamespaces: readonly string[];
+  /** Undefined if the images are pushed to a registry. */
+  readonly local: LocalDelivery | undefined;
 }
 
 /** What will be done, once nothing is missing. */
@@ -49,12 +61,13 @@ class Lacks {
 /** Changes nothing. Rejects with a list of all that is missing. */
 export async function preflight(request: Request, say: (line: string) => void): Promise<Plan> {
   const [here, there] = [new Lacks(), new Lacks()];
+  const { registry, plainHttp } = request;
+  const repositories = registry === undefined ? [] : [`${registry}/operator`, `${registry}/worker`];
   const [onCluster, pluginFolder] = await Promise.all([
     checkCluster(request, there, say),
     request.plugin && here.attempt(() => pluginFolderOf(request.pluginFolder)),
-    ...['operator', 'worker'].map((name) =>
-      here.attempt(() => checkPush(`${request.registry}/${name}`, defined({ plainHttp: request.plainHttp }))),
-    ),
+    request.plugin && here.attempt(() => nodeForSingleFile()),
+    ...repositories.map((name) => here.attempt(() => checkPush(name, defined({ plainHttp })))),
   ]);
   if (request.plugin && findProgram('kubectl') === undefined)
     here.sentences.push('the program kubectl is not on the PATH; install it: https://kubernetes.io/docs/tasks/tools');
@@ -72,12 +85,52 @@ async function checkCluster(
   const cluster = await lacks.attempt(() => reachCluster(request, lacks, say));
   const planned = await checkChart(request, cluster, lacks);
   if (cluster === undefined) return undefined;
-  const found = await checkRoom(cluster, request, planned?.chart.objects ?? [], lacks);
+  const objects = planned?.chart.objects ?? [];
+  const found = await checkRoom(cluster, request, objects, lacks);
+  const local =
+    request.registry === undefined ? await checkLocal(cluster, request, { objects, lacks, say }) : undefined;
   if (planned === undefined || found === undefined) return undefined;
   const { helm, chart } = planned;
   // It would only repeat the others in Helm's words.
   if (lacks.sentences.length === 0) await lacks.add(() => refusalsOfHelm(helm, chart, request));
-  return { cluster, helm, chart, ...found };
+  return { cluster, helm, chart, local, ...found };
+}
+
+/** Whether images can be loaded into this cluster, and its nodes would run them. */
+async function checkLocal(
+  { client, context }: Cluster,
+  request: Request,
+  { objects, lacks, say }: { objects: readonly KubeObject[]; lacks: Lacks; say: (line: string) => void },
+): Promise<LocalDelivery | undefined> {
+  const loader = await lacks.attempt(async () => {
+    const found = await unlessForbidden(findImageLoader(client, context));
+    if (found !== undefined) return found;
+    throw new Error(
+      'a registry, because the nodes are not those of kind, k3d, minikube or Docker Desktop; name one that they can pull from: npm run deploy -- registry.example/arpeggio',
+    );
+  });
+  if (loader === undefined) return undefined;
+  const [engine] = await Promise.all([findEngine(), lacks.attempt(() => loader.check())]);
+  if (operatorContainerOf(objects)?.imagePullPolicy === 'Always')
+    lacks.sentences.push(
+      'with the pull policy Always, nodes ignore loaded images; add --set image.pullPolicy=IfNotPresent',
+    );
+  const architecture = await lacks.attempt(() => loadedArchitecture(client, request));
+  if (architecture === undefined) return undefined;
+  for (const name of request.loadImage ?? []) {
+    const warning = await lacks.attempt(() => checkAppImage(engine, name, architecture));
+    if (warning !== undefined) say(`Warning:    ${warning}`);
+  }
+  return { loader, engine };
+}
+
+/** An archive holds one architecture. It is that of the nodes, whatever this machine or its Node has. */
+async function loadedArchitecture(client: Cluster['client'], { architectures }: Request): Promise<Architecture> {
+  const ofNodes = await architecturesOfNodes(client);
+  const [only, ...others] = architectures ?? ofNodes;
+  if (only !== undefined && others.length === 0 && ofNodes.includes(only)) return only;
+  const way = architectures === undefined ? 'name a registry' : 'leave out --architectures, or name a registry';
+  throw new Error(`loaded images have one architecture, and the nodes are ${ofNodes.join(' and ')}; ${way}`);
 }
 
 /** Without a cluster, the values can still be checked. */
@@ -131,15 +184,18 @@ async function checkRoom(
 
 /** Helm knows which objects belong to something else. */
 async function refusalsOfHelm(helm: Helm, chart: ChartPlan, { takeOwnership }: Request): Promise<readonly string[]> {
+  const newerHelm = `install Helm 3.17 or newer (this is ${helm.version})`;
+  if (takeOwnership && !helm.canTakeOwnership) return [`for --take-ownership, ${newerHelm}`];
   try {
     await helm.upgrade(['--dry-run=server', ...chart.values, ...(takeOwnership ? ['--take-ownership'] : [])]);
     return [];
   } catch (error) {
     const [, object] = /(\w+ "[^"]+" in namespace "[^"]*") exists and cannot be imported/.exec(errorText(error)) ?? [];
     if (object === undefined) throw error;
+    const takeOver = `${helm.canTakeOwnership ? '' : `${newerHelm} and `}add --take-ownership`;
     const way = object.startsWith('Secret "arpeggio"')
       ? 'give --redis a namespace without a connection, or leave --redis out to use this one'
-      : 'if helm list -A shows Arpeggio, name it with --release and --namespace; otherwise add --take-ownership';
+      : `if helm list -A shows Arpeggio, name it with --release and --namespace; otherwise ${takeOver}`;
     return [`${object.replace(' in namespace ""', '')} exists and does not belong to this release; ${way}`];
   }
 }

@@ -4,8 +4,10 @@ import { ARCHITECTURES, type Architecture } from '../../scripts/images/build-ima
 
 /** What the user asks of `npm run deploy`. */
 export interface Request {
-  /** The images become `REGISTRY/operator` and `REGISTRY/worker`. */
-  readonly registry: string;
+  /** The images become `REGISTRY/operator` and `REGISTRY/worker`. Without it, they are loaded into a local cluster. */
+  readonly registry: string | undefined;
+  /** Images of the user's Docker or Podman that are also loaded into a local cluster. */
+  readonly loadImage?: readonly string[];
   /** Namespaces that get a connection to the trial Redis. */
   readonly redis?: readonly string[];
   readonly plugin?: true;
@@ -37,9 +39,14 @@ const VALUE_FLAGS = [
 export function readRequest(words: readonly string[], output: OutputConfiguration = {}): Request {
   const helmValues: string[] = [];
   const program = new Command('npm run deploy --')
-    .description('Builds the images, pushes them, installs or upgrades the chart, and waits until the operator runs.')
-    .argument('<registry>', 'where the images operator and worker go, such as registry.example/arpeggio', registryOf)
+    .description('Builds the images, loads or pushes them, installs or upgrades the chart, and waits for the operator.')
+    .argument(
+      '[registry]',
+      'where the images are pushed, such as registry.example/arpeggio; not needed for kind, k3d, minikube and Docker Desktop',
+      registryOf,
+    )
     .option('--redis <namespaces>', 'add the trial Redis, with a connection in these namespaces: a,b', addNamespaces)
+    .option('--load-image <name>', "also load your app's image into a local cluster; may be repeated", addImage)
     .option('--plugin', 'install kubectl arpeggio into a folder of your PATH')
     .addOption(new Option('--plugin-folder <folder>', 'install it into this folder').implies({ plugin: true }))
     .option('--check', 'only say what is missing, and what would be done')
@@ -53,7 +60,7 @@ export function readRequest(words: readonly string[], output: OutputConfiguratio
     .addOption(
       new Option('--timeout <duration>', 'how long the pods may take').argParser(durationOf).default(600_000, '10m'),
     )
-    .option('--take-ownership', 'as in Helm: take over objects that something else has made')
+    .option('--take-ownership', 'as in Helm 3.17 and newer: take over objects that something else has made')
     .showHelpAfterError('(npm run deploy -- --help shows the options; npm needs the -- before them)')
     .configureOutput(output)
     .exitOverride();
@@ -63,8 +70,11 @@ export function readRequest(words: readonly string[], output: OutputConfiguratio
   }
   refuseTakenByNpm(program);
   program.parse(words, { from: 'user' });
-  const [registry] = program.processedArgs as [string];
-  return { ...program.opts<Omit<Request, 'registry' | 'helmValues'>>(), registry, helmValues };
+  const [registry] = program.processedArgs as [string | undefined];
+  const options = program.opts<Omit<Request, 'registry' | 'helmValues'>>();
+  if (registry !== undefined && options.loadImage !== undefined)
+    program.error('error: --load-image is for a local cluster; leave out the registry, or push your image to it');
+  return { ...options, registry, helmValues };
 }
 
 /** Before `--`, npm keeps an option as a variable. Without its `--context` or `--check`, the command would do harm. */
@@ -73,7 +83,9 @@ function refuseTakenByNpm(program: Command): void {
   // A timeout may be npm's own setting.
   const taken = program.options.map((option) => option.name()).find((name) => name !== 'timeout' && isTaken(name));
   if (taken !== undefined)
-    program.error(`error: npm has taken --${taken} for itself; write npm run deploy -- REGISTRY …`);
+    program.error(
+      `error: npm has taken --${taken} for itself; write -- before the options: npm run deploy -- --${taken} …`,
+    );
 }
 
 function registryOf(text: string): string {
@@ -95,6 +107,12 @@ function nameOf(text: string): string {
 
 function addNamespaces(text: string, before: readonly string[] = []): readonly string[] {
   return [...before, ...text.split(',').map(nameOf)];
+}
+
+function addImage(name: string, before: readonly string[] = []): readonly string[] {
+  const [, tag = 'latest'] = /^\w[\w.:/-]*:(\w[\w.-]*)$/.exec(name) ?? [];
+  if (tag !== 'latest') return [...before, name];
+  throw new InvalidArgumentError('Write a name with a tag, such as shop:1. Nodes always pull the tag latest');
 }
 
 function architecturesOf(text: string): readonly Architecture[] {

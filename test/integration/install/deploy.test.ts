@@ -13,7 +13,7 @@ import { readRequest } from '../../../tools/deploy/request.ts';
 import { helm3Folder } from '../../support/helm-3.ts';
 import { startRegistry, type Registry } from '../../support/registry.ts';
 import { documentedInstalls } from './documented-installs.ts';
-import { typed } from './users-shell.ts';
+import { typed, version } from './users-shell.ts';
 
 /** `npm run deploy` up to the chart, with Helm 3 and 4 and a real API server. The cluster suite runs all of it. */
 
@@ -36,17 +36,22 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   vi.stubEnv('KUBECONFIG', cluster.kubeconfigPath);
-  // No login of this machine's user.
+  // No login and no engine of this machine's user.
   vi.stubEnv('DOCKER_CONFIG', cluster.folder);
+  vi.stubEnv('DOCKER_HOST', `unix://${inFolder('no-engine.sock')}`);
   vi.stubEnv('REGISTRY_AUTH_FILE', inFolder('auth.json'));
 });
 afterEach(() => vi.unstubAllEnvs());
 afterAll(() => Promise.all([open.stop(), locked.stop(), cluster.stop()]));
 
 /** Installs or upgrades as the command does, with images that have this digit as their digest. */
-async function deployWith(helm: 3 | 4, digit: number, ...words: readonly string[]): Promise<void> {
+function deployWith(helm: 3 | 4, digit: number, ...words: readonly string[]): Promise<void> {
+  return deployAs(helm, digit, [`${open.host}/arpeggio`, ...words]);
+}
+
+async function deployAs(helm: 3 | 4, digit: number, words: readonly string[]): Promise<void> {
   vi.stubEnv('PATH', [helm === 3 ? helm3 : inFolder('programs'), process.env['PATH']].join(delimiter));
-  const request = readRequest([`${open.host}/arpeggio`, ...words]);
+  const request = readRequest(words);
   const plan = await preflight(request, () => undefined);
   try {
     expect(plan.helm.version).toMatch(new RegExp(`^${helm}\\.`));
@@ -111,6 +116,20 @@ test('a misspelt value, and a connection that the user has made, are refused bef
   );
 });
 
+test('Helm 3.14 is not advised an option that it lacks', async () => {
+  await expect(deployWith(3, 1, '--take-ownership')).rejects.toThrow(
+    'for --take-ownership, install Helm 3.17 or newer',
+  );
+});
+
+test('without a registry, it asks for one unless it can load images that the nodes would run', async () => {
+  await expect(deployAs(4, 1, [])).rejects.toThrow('a registry, because the nodes are not those of kind');
+  vi.stubEnv('ARPEGGIO_LOAD_IMAGE', 'true {archive}');
+  await expect(deployAs(4, 1, ['--set=image.pullPolicy=Always', '--architectures=amd64,arm64'])).rejects.toThrow(
+    /pull policy Always[\s\S]*leave out --architectures/,
+  );
+});
+
 test(
   'Helm 3 installs over CRDs that kubectl made, and Helm 4 upgrades that release with its values',
   patience,
@@ -149,3 +168,13 @@ test(
     expect(await firstColumn()).toBe('State');
   },
 );
+
+test('a release from a registry moves to loaded images', patience, async () => {
+  vi.stubEnv('ARPEGGIO_LOAD_IMAGE', 'true {archive}');
+  await deployAs(4, 5, []);
+  const operator = await run(
+    'kubectl get deployment -n arpeggio-system -l app.kubernetes.io/component=operator -o yaml',
+  );
+  for (const name of ['operator', 'worker'])
+    expect(operator).toContain(`localhost/arpeggio/${name}:${version}-555555555555\n`);
+});

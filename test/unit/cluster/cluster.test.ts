@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { isOlder } from '../../../tools/cluster/binary.ts';
-import { loadCommand } from '../../../tools/cluster/existing.ts';
 import { clusterCommand } from '../../../tools/cluster/folders.ts';
+import { loadCommand } from '../../../tools/cluster/image-loader.ts';
 import { slotOf } from '../../../tools/cluster/slot.ts';
 
 describe('the command that loads an image into an existing cluster', () => {

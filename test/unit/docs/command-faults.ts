@@ -87,10 +87,10 @@ function scriptFaults([name, ...rest]: readonly string[]): Faults {
   return unknown.map((word) => `npm test does not know ${word}`);
 }
 
-function deployFaults([registry = 'REGISTRY', ...options]: readonly string[]): Faults {
+function deployFaults(words: readonly string[]): Faults {
   const silent = { writeOut: () => undefined, writeErr: () => undefined };
   try {
-    readRequest([isPlaceholder(registry) ? 'registry.example' : registry, ...options], silent);
+    readRequest(isPlaceholder(words[0] ?? '') ? words.with(0, 'registry.example') : words, silent);
     return [];
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;

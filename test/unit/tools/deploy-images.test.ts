@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planChart } from '../../../tools/deploy/chart-plan.ts';
+import { imageValues, planChart } from '../../../tools/deploy/chart-plan.ts';
 import { baseOptionsOf } from '../../../tools/deploy/deploy.ts';
 import type { Helm } from '../../../tools/deploy/helm.ts';
 import { readRequest } from '../../../tools/deploy/request.ts';
@@ -28,6 +28,17 @@ test.each([
 ])('with --plain-http, whether the login for %s goes without TLS is %s', (baseImage, plainHttp) => {
   const request = requestOf(`r.example:5000/a --plain-http --base-image ${baseImage}`);
   expect(baseOptionsOf(request)).toEqual({ baseImage, plainHttp });
+});
+
+test('on a local cluster, the names of the images change exactly when their content does', () => {
+  const plan = { isUpgrade: true, values: [], objects: [], ownWorkerImage: undefined };
+  const valuesFor = (operator: string, worker: string) =>
+    imageValues(requestOf('--plugin'), { operator: `sha256:${operator}`, worker: `sha256:${worker}` }, plan);
+  const changedBy = (operator: string, worker: string) =>
+    valuesFor(operator, worker).filter((value) => !valuesFor('a', 'b').includes(value));
+  expect(changedBy('a', 'b')).toEqual([]);
+  expect(changedBy('c', 'b')).toEqual([expect.stringContaining('=image.tag=')]);
+  expect(changedBy('a', 'c')).toEqual([expect.stringContaining('=workerImage=localhost/arpeggio/worker:')]);
 });
 
 test.each(['docker.io', 'docker.io/you/arpeggio', 'index.docker.io/you/arpeggio'])(

@@ -16,7 +16,10 @@ afterEach(() => vi.unstubAllEnvs());
 const silent = { writeErr: () => undefined };
 
 test.each([
-  ['', "missing required argument 'registry'"],
+  ['--load-image shop', 'with a tag'],
+  ['--load-image localhost:5000/shop', 'with a tag'],
+  ['--load-image shop:latest', 'always pull the tag latest'],
+  ['r.example --load-image shop:1', 'leave out the registry'],
   ['https://r.example/a', 'without https://'],
   ['r.example/a:1', 'without a tag'],
   ['arpeggio', 'Write a host and a path'],
