@@ -9,6 +9,7 @@ import { Unusable } from '../../exit-code.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';
 import type { Call } from '../call.ts';
 import { outcomes } from '../outcome.ts';
+import { readClientSettings } from '../read-client-settings.ts';
 import { inTypedContext } from '../typed-context.ts';
 import { appManifests, withoutSchedule } from './app-manifests.ts';
 import type { InitOptions } from './init-options.ts';
@@ -50,7 +51,9 @@ export async function applyApp(call: Call, found: FoundApp, options: InitOptions
   }
   // The comments above the first object are about the app as a whole.
   call.terminal.err(text.slice(0, text.search(/^apiVersion:/m)));
-  for (const line of wayOn(call, found)) call.terminal.err(`${plainLine(line)}\n`);
+  const kubectl = (args: string): string => inTypedContext(call, { sentence: '', command: `kubectl ${args}` }).command;
+  const clients = await readClientSettings(client, { namespace, name: options.connection }, kubectl);
+  for (const line of [...clients, ...wayOn(call, found)]) call.terminal.err(`${plainLine(line)}\n`);
   return outcomes.Succeeded;
 }
 
