@@ -71,7 +71,7 @@ function shellCommands(
   const exports = urlVariables.map(({ variable, key }) => {
     const read = kubectl(`get secret ${name} -n ${namespace} -o go-template='{{base64decode .data.${key}}}'`);
     const { host, port, tls } = servers[key];
-    const [, service, serviceNamespace] = /^([\w-]+)\.([\w-]+)\.svc(?:\.|$)/.exec(host) ?? [];
+    const [, service, serviceNamespace] = /^([\w-]+)\.([\w-]+)\.svc(?:\.[\w.-]*)?$/.exec(host) ?? [];
     // Through a forwarded port, a certificate has the wrong name, and Sentinels answer with addresses of pods.
     if (service === undefined || tls || 'sentinels' in servers[key]) return `export ${variable}="$(${read})"`;
     const target = `-n ${serviceNamespace ?? ''} service/${service} :${port}`;
