@@ -54,6 +54,16 @@ async function tinyRelease(owner: string, released = version): Promise<Release &
   const release = { version: released, homepage: 'https://github.localhost/Ann/tasks', registry: place, images };
   writeFileSync(join(folder, 'release.json'), JSON.stringify(release));
   const files = (await writeChart(release, folder, scratch())).map(({ name }) => name);
+  // A real release takes its version from Chart.yaml too.
+  if (released !== version) {
+    const chart = chartFileOf(released);
+    await typed(
+      `helm package ${REPOSITORY}/charts/arpeggio --version ${released} && mv arpeggio-${released}.tgz ${chart}`,
+      {
+        cwd: folder,
+      },
+    );
+  }
   writeChecksums(folder, [...files, 'operator.tar', 'worker.tar', 'release.json']);
   return { ...release, folder };
 }
