@@ -77,7 +77,7 @@ async function readDashboardWarnings({ cluster }: Site): Promise<readonly string
   try {
     const page = await visitor.openDashboard('#/tasks?q=add');
     await page.getByRole('button', { name: 'Search again' }).waitFor();
-    await page.getByText('tasks.add').first().waitFor();
+    await page.locator('.held-list').waitFor({ state: 'attached' });
     const ofSearch = await warningsOn(page);
     // The Overview shows nothing while it looks for queues without a TaskQueue, so only the response tells.
     const strays = page.waitForResponse((response) => /\/backlogs\?labelSelector=/.test(response.url()));
