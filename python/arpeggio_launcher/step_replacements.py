@@ -11,6 +11,7 @@ from .errbacks import call_with_own_exception, let_tasks_be_errbacks
 from .large_values.arguments import LargeArguments, retry_with_values
 from .large_values.sources import ReadKept
 from .large_values.store import ValueStore
+from .large_values.streamed_lists import replace_with_streams
 from .replacing import Replacement, wrap
 from .stand_ins.added_members import add_to_own_chord
 from .stand_ins.around_tasks import (
@@ -27,7 +28,7 @@ def replacements_for_steps(backend: str) -> Iterator[Replacement]:
     yield wrap('celery.backends.base:Backend._call_task_errbacks', call_with_own_exception)
     yield wrap('celery.app.task:Context.as_execution_options', retry_without_stand_ins)
     yield wrap('celery.app.task:Task.signature_from_request', retry_with_values)
-    yield wrap('celery.app.task:Task.replace', replace_without_stand_ins, replace_and_mark)
+    yield wrap('celery.app.task:Task.replace', replace_without_stand_ins, replace_and_mark, replace_with_streams)
     yield wrap('celery.app.task:Task.update_state', hold_own_end)
     yield wrap('celery.app.task:Task.add_to_chord', add_to_own_chord)
     yield wrap(f'{backend}._get_result_meta', report_beside_result)

@@ -172,8 +172,38 @@ describe.each(['numpy', 'old', 'laptop'] as const)('a Celery task in %s', (place
     expect(got).toEqual([{ iterator: ['bytes 00', 'bytes 01'] }]);
   });
 
+  const all = { iterator: numbers(12) };
+  test.each([
+    { how: 'retry', want: [all] },
+    { how: 'retry by name', want: [all] },
+    { how: 'replace', want: [all] },
+    { how: 'replace by a chain', want: [[all], all] },
+    { how: 'replace by a chord', want: [[[0, all]], all] },
+  ])('passes its whole stream on in a $how', async ({ how, want }) => {
+    const map = task('pad', place, { range: 12 });
+    expect(await endOf(place, { map }, task('pass_on', place, { ...stream, args: [how] }))).toEqual(want);
+  });
+
+  test('that returns its stream returns the whole list', async () => {
+    const returning = task('pass_on', place, { ...stream, args: ['return'] });
+    const got = await endOf(place, { map: task('pad', place, { range: 5 }) }, returning, task('show', place));
+    expect(got).toEqual([numbers(5)]);
+  });
+
   test('that replaces itself passes binary on', async () => {
     const got = await endOf(place, task('handed_over', place, { ...binary, args: [1] }));
     expect(got).toHaveProperty(['arpeggio.dev/value']);
   });
+});
+
+test.each(['replace', 'replace by a chain'])('a stream reaches TypeScript in a %s', async (how) => {
+  const passing = task('pass_on', 'numpy', { ...stream, args: [how, 'typescript'] });
+  const got = await endOf('numpy', { map: task('pad', 'numpy', { range: 12 }) }, passing);
+  expect((got as unknown[]).at(-1)).toEqual({ iterator: numbers(12) });
+});
+
+test('a TypeScript task that retries gets its items again from the first', async () => {
+  const map = task('pad', 'typescript', { range: 12 });
+  const got = await endOf('typescript', { map }, task('show_again', 'typescript', stream));
+  expect(got).toEqual([{ iterator: numbers(12) }]);
 });

@@ -114,8 +114,14 @@ function encodeParts(key: string, value: object): unknown {
   const kind = Object.prototype.toString.call(value).slice('[object '.length, -1);
   const isSeen = kind === 'Object' || kind === 'Array' || types.isBoxedPrimitive(value);
   if (isSeen || Object.keys(value).length > 0) return value;
-  const wayOut = types.isPromise(value) ? 'await it' : 'return what matters of it';
-  throw new EncodeError(`${placeOf(key)} is a ${kind}, of which a message would hold nothing; ${wayOut}`);
+  throw new EncodeError(`${placeOf(key)} is a ${kind}, of which a message would hold nothing; ${wayOutFor(value)}`);
+}
+
+function wayOutFor(value: object): string {
+  if (types.isPromise(value)) return 'await it';
+  return Symbol.asyncIterator in value
+    ? 'collect its items with await Array.fromAsync(…), as for the list of a step with stream'
+    : 'return what matters of it';
 }
 
 /** The range of Python's `datetime`. Python could not read a date outside it. */

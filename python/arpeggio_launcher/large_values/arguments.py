@@ -18,6 +18,7 @@ from .reader import ValueReader
 from .results import RESULT_HEADERS, ValueNotStored
 from .sources import ReadKept, Sources
 from .store import ValueStore, run_of
+from .streamed_lists import restore_references, streamed
 
 VALUE_HEADERS = (*RESULT_HEADERS, shared.GIVEN_VALUES_HEADER, shared.STREAM_HEADER, shared.NAME_WORKER_HEADER)
 OWN_HEADERS = (*VALUE_HEADERS, shared.REPLACES_HEADER, shared.STEP_ID_HEADER, shared.ERRBACK_HEADER)
@@ -38,11 +39,13 @@ class LargeArguments:
         reader = ValueReader(request.get(shared.GIVEN_VALUES_HEADER)[0], sources)
         places = request.get(shared.STREAM_HEADER) or ()
         # By identity, because the app's own `__call__` may have put other arguments in front.
-        streamed = {id(each) for at, each in enumerate(request.args or ()) if at in places}
+        streamed_ids = {id(each) for at, each in enumerate(request.args or ()) if at in places}
         values: list[Any] = []
         for each in args:
-            values += [reader.streamed(each)] if id(each) in streamed else reader.whole([each])
-        named = {name: (reader.streamed if name in places else reader.whole)(each) for name, each in kwargs.items()}
+            values += [streamed(reader, each)] if id(each) in streamed_ids else reader.whole([each])
+        named = {
+            name: streamed(reader, each) if name in places else reader.whole(each) for name, each in kwargs.items()
+        }
         return values, named
 
     def _run_with_values(self, task: Task) -> Callable[..., Any]:
@@ -72,7 +75,11 @@ def retry_with_values(
     if given:
         own = {name: request.get(name) for name in OWN_HEADERS if request.get(name)}
         renamed = {'task': shared.GIVEN_LISTS_TASK} if len(given) > 2 else {}
-        sig.options['headers'] = {**own, **(sig.options.get('headers') or {}), **renamed}
+        headers = sig.options['headers'] = {**own, **(sig.options.get('headers') or {}), **renamed}
+        before = request.get(shared.STREAM_HEADER) or []
+        moved = [position for position in restore_references(sig) if position not in before]
+        if moved:
+            headers[shared.STREAM_HEADER] = [*before, *moved]
     return sig
 
 

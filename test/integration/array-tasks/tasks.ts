@@ -1,5 +1,7 @@
 /** The twins of the tasks in `celery/arrays.py`. */
 
+import { current } from 'arpeggio';
+
 export function embed(items: readonly number[]): Float32Array[] {
   return items.map((item) => Float32Array.of(item, item + 0.5));
 }
@@ -32,6 +34,12 @@ export function pad_all(items: readonly number[]): string[] {
 
 export function show(...args: readonly unknown[]): Promise<unknown> {
   return shown(args);
+}
+
+export async function show_again(items: AsyncGenerator): Promise<unknown> {
+  if (current().request.retries > 0) return show(items);
+  await items.next();
+  return current().retry({ countdown: 0.1 });
 }
 
 async function shown(value: unknown): Promise<unknown> {

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from datetime import datetime, timezone
 
-from celery import Celery
+from celery import Celery, chord
 
 try:
     import numpy
@@ -119,3 +119,22 @@ def show_again(self, items):
         next(items)
         raise self.retry(countdown=0.1, headers={'own': 1})
     return show(items)
+
+
+@app.task(name='pass_on', bind=True)
+def pass_on(self, items, how, queue=None):
+    if how == 'show':
+        return show(items)
+    next(items)
+    there = {'queue': queue or self.request.delivery_info['routing_key']}
+    if how == 'retry':
+        raise self.retry(args=(items, 'show'), kwargs={}, countdown=0.1)
+    if how == 'retry by name':
+        raise self.retry(args=(), kwargs={'items': items, 'how': 'show'}, countdown=0.1)
+    if how == 'replace':
+        return self.replace(show.s(items).set(**there))
+    if how == 'replace by a chain':
+        return self.replace(show.s(items).set(**there) | show.s(items).set(**there))
+    if how == 'replace by a chord':
+        return self.replace(chord([show.s(0, items).set(**there)], show.s(items).set(**there)))
+    return items
