@@ -6,6 +6,7 @@ import { runWithin } from './context.ts';
 import { hiddenFunctions } from './hidden-functions.ts';
 import type { LeftError } from './left-error.ts';
 import { demandRunnable, moduleError, ModuleUnusable } from './module-error.ts';
+import { withDetectedFormat } from './module-format.ts';
 import { raisedBy } from './raised-by.ts';
 import { registryOf, type Registry } from './registry.ts';
 import * as api from './task-api.ts';
@@ -100,6 +101,6 @@ function offerApi(): void {
     resolve: (specifier, context, next) =>
       specifier === 'arpeggio' ? { url: API_URL, shortCircuit: true } : next(specifier, context),
     load: (url, context, next) =>
-      url === API_URL ? { format: 'module', source, shortCircuit: true } : next(url, context),
+      url === API_URL ? { format: 'module', source, shortCircuit: true } : withDetectedFormat(url, next(url, context)),
   });
 }

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -18,4 +19,22 @@ test('a file in Python is told where it runs', async () => {
   await expect(loadTasks('examples/celery-app/tasks.py')).rejects.toThrow(
     'tasks.py is no TypeScript and no JavaScript; tasks in Python run on Celery workers',
   );
+});
+
+test('modules with import and export load in a CommonJS package, beside those with require', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-modules-'));
+  const files = {
+    'package.json': '{ "type": "commonjs" }',
+    'tasks.ts': `import { task } from 'arpeggio';\nimport { one } from './one.js';\nexport const add = task({}, (): number => one);`,
+    'one.js': 'export const one = 1;',
+    'two.js': 'export const two = 2;',
+    'old-tasks.ts': `import type { Stats } from 'node:fs';\nconst { two } = require('./two.js');\nexports.old = () => \`\nexport \${two}\`;`,
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  // Vitest would compile the modules itself.
+  const program = `const { loadTasks } = await import('#worker/tasks/load-tasks.ts');
+    console.log([...(await loadTasks(process.argv[1])).keys()].sort().join());`;
+  const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program, folder]);
+  rmSync(folder, { recursive: true });
+  expect([String(stdout), String(stderr)]).toEqual(['add,old\n', '']);
 });
