@@ -6,6 +6,7 @@ import { treeRows } from '../graph/tree-rows.ts';
 import { hasErrors, inOrder, type Finding } from '../manifest/finding.ts';
 import { titleOf, type Manifest } from '../manifest/manifest.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
+import { positionIn } from '../manifest/position.ts';
 import { readSource } from '../manifest/read-source.ts';
 import { parameterText } from '../local/given-values.ts';
 import { splitTasks } from '../local/python/python-choice.ts';
@@ -24,16 +25,14 @@ const mostChildren = 40;
 /** `arpeggio check`. Throws `Unusable`. */
 export async function performCheck(command: CheckCommand, terminal: Terminal): Promise<ExitCode> {
   const files = (await Promise.all(command.files.map((file) => readSource(file)))).map(parseManifests);
-  const checked = await checkWithTasks(
-    files.flatMap(({ manifests }) => manifests),
-    command,
-  );
+  const manifests = files.flatMap((file) => file.manifests);
+  const checked = await checkWithTasks(manifests, command);
   const findings = inOrder([...files.flatMap((file) => file.findings), ...checked.findings]);
   if (command.output === 'json') terminal.out(`${JSON.stringify(findings, undefined, 2)}\n`);
   else {
     showFindings(findings, terminal);
     if (command.graph !== 'none') terminal.out(drawings(checked, command).join('\n'));
-    terminal.err(`${summaryOf(checked, findings)}\n`);
+    terminal.err(`${summaryOf(checked, findings, withErrors(manifests, findings))}\n`);
   }
   return hasErrors(findings) ? exitCodes.Unusable : exitCodes.Succeeded;
 }
@@ -68,13 +67,32 @@ function drawn({ manifest, spec }: CheckedWorkflow, { graph }: CheckCommand): st
   return `${titleOf(manifest)}\n${rows.join('\n')}\n`;
 }
 
+/** The objects in which an error stands. `manifests` are in the order of their files. */
+function withErrors(manifests: readonly Manifest[], findings: readonly Finding[]): ReadonlySet<Manifest | undefined> {
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  if (errors.length === 0) return new Set();
+  const starts = manifests.map((manifest) => ({ manifest, ...positionIn(manifest.file, manifest.root.start) }));
+  const ownerOf = ({ file, line, column }: Finding): Manifest[] => {
+    const owner = starts.findLast(
+      (start) => start.manifest.file.name === file && (start.line - line || start.column - column) <= 0,
+    );
+    return owner === undefined ? [] : [owner.manifest];
+  };
+  return new Set(errors.flatMap(ownerOf));
+}
+
 function summaryOf(
   { workflows, templates, calls, schedules, queues, pools, foreign }: Checked,
   findings: readonly Finding[],
+  faulty: ReadonlySet<Manifest | undefined>,
 ): string {
+  const sound = [
+    ...workflows.filter(({ manifest, template }) => !faulty.has(manifest) && !faulty.has(template)),
+    ...calls.filter((manifest) => !faulty.has(manifest)),
+  ];
   const errors = findings.filter(({ severity }) => severity === 'error').length;
   const objects = [
-    counted(workflows.length + calls.length, 'sound Workflow'),
+    counted(sound.length, 'sound Workflow'),
     ...(templates.length === 0 ? [] : [counted(templates.length, 'WorkflowTemplate')]),
     ...(schedules.length === 0 ? [] : [counted(schedules.length, 'CronWorkflow')]),
     counted(queues.length, 'TaskQueue'),
