@@ -41,6 +41,7 @@ def describe(app: Celery) -> dict[str, Any]:
     """The fields of `AppDescription` in `cli/kubectl/init/app-description.ts`. None of them holds a password."""
     from .app_locks import lock_of
     from .app_routes import AppRoutes
+    from .sample_call import sample_call_of
 
     routes, conf = AppRoutes(app), app.conf
     names = sorted(routes.queue_names() | {routes.default_queue})
@@ -49,10 +50,12 @@ def describe(app: Celery) -> dict[str, Any]:
     scheduler = getattr(conf.beat_scheduler, '__module__', conf.beat_scheduler)
     scheduler = None if str(scheduler).startswith('celery.beat') else scheduler
     locks = {name: lock_of(app.tasks[name]) for name in routes.tasks}
+    calls = (sample_call_of(app.tasks[name]) for name in routes.tasks if not name.startswith('celery.'))
     return {
         'defaultQueue': routes.default_queue,
         'queues': [_queue_fields(name, routes.queue_named(name)) for name in names],
         'tasks': routes.tasks,
+        'sampleCall': next(filter(None, calls), None),
         'locks': {name: lock for name, lock in locks.items() if lock},
         # `first` passes by the variable with which the connection overrides the app's own address.
         'broker': _scheme_of(conf.first('broker_url', 'BROKER_URL')),
@@ -107,7 +110,7 @@ def _load(name: str) -> Celery:
             app.finalize()
     except (Exception, SystemExit) as error:
         traceback.print_exc()
-        refuse('AppNotImportable', explain(name, error))
+        refuse('AppNotImportable', explain(name, error, has_pool=False))
     require_celery_app(name, app)
     return app
 

@@ -35,13 +35,14 @@ def require_celery_app(name: str, app: object) -> None:
         refuse('AppNotImportable', f'{name} gives a {type(app).__name__}, which is no Celery app; {way_out}')
 
 
-def explain(name: str, error: BaseException) -> str:
+def explain(name: str, error: BaseException, *, has_pool: bool = True) -> str:
+    """Without a pool there is no spec to change, and `init` advises its own options for a missing variable."""
     missing = error.name if isinstance(error, ModuleNotFoundError) else None
     if missing == name and ':' in name:
         error = error.__context__ or error  # For proj:nothing, the module exists and has no such attribute.
     is_misnamed = missing and (name.replace(':', '.') + '.').startswith(missing.replace(':', '.') + '.')
     hint = f'; write spec.celery.app as after celery -A in the folder {os.getcwd()}' if is_misnamed else ''
-    if isinstance(error, KeyError) or type(error).__name__ == 'ImproperlyConfigured':
+    if has_pool and (isinstance(error, KeyError) or type(error).__name__ == 'ImproperlyConfigured'):
         hint = f'; {VARIABLE_HINT}'
     rights = advice_on_rights(error)
     if rights:

@@ -1,10 +1,12 @@
 import json
 import sys
 
+import pytest
 from celery import Celery, Task
 from kombu import Exchange, Queue
 
-from arpeggio_launcher.app_description import describe
+from arpeggio_launcher.app_description import _load, describe
+from arpeggio_launcher.sample_call import sample_call_of
 
 
 def test_queues_have_their_arguments_and_no_password_is_told():
@@ -82,3 +84,30 @@ def test_a_locked_task_may_name_a_type_that_is_imported_only_for_type_checkers()
     app = Celery(set_as_current=False)
     app.task(name='ship', shared=False, base=singleton, autoretry_for=(OSError,))(module['ship'])
     assert [each['name'] for each in describe(app)['locks']['ship']['parameters']] == ['order']
+
+
+def test_the_sample_call_has_a_value_for_each_required_parameter():
+    app = Celery(set_as_current=False)
+
+    @app.task(name='add', bind=True, autoretry_for=(OSError,), shared=False)
+    def add(self, x, to: str, rows: 'list[int]', y=2, *more, flag: bool, **named):
+        pass
+
+    app.finalize()
+    assert sample_call_of(add) == {
+        'task': 'add',
+        'parameters': ['x', 'to', 'rows', 'flag'],
+        'args': [1, 'text', []],
+        'kwargs': {'flag': True},
+    }
+    assert not describe(app)['sampleCall']['task'].startswith('celery.')
+
+
+def test_a_missing_variable_gets_no_advice_about_a_pool(tmp_path, monkeypatch, capfd):
+    (tmp_path / 'needy.py').write_text("import os\nos.environ['NEEDY_SECRET']\n")
+    monkeypatch.syspath_prepend(tmp_path)
+    with pytest.raises(SystemExit):
+        _load('needy')
+    said = capfd.readouterr().err
+    assert "cannot be imported: KeyError: 'NEEDY_SECRET'" in said
+    assert 'spec.celery' not in said

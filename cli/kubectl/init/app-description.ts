@@ -16,6 +16,15 @@ export const appDescriptionSchema = z.object({
   ),
   /** The `ToldRoute` of each task. */
   tasks: z.record(z.string(), z.object({ queue: z.string().optional(), doubt: z.string().optional() })),
+  /** A call of one task, with a made-up value for each required parameter. */
+  sampleCall: z
+    .object({
+      task: z.string(),
+      parameters: z.array(z.string()),
+      args: z.array(z.unknown()),
+      kwargs: z.record(z.string(), z.unknown()),
+    })
+    .nullish(),
   /** The `TaskLock` of each task that has one. */
   locks: z.record(
     z.string(),

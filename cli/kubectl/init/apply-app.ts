@@ -73,15 +73,26 @@ async function assertNoneIsForeign({ cluster }: Call, objects: readonly KubeObje
 function wayOn(call: Call, { app }: FoundApp): readonly string[] {
   const names = Object.keys(app.tasks).filter((name) => !name.startsWith('celery.'));
   const more = names.length > shownTasks ? ` and ${names.length - shownTasks} more` : '';
+  const { words, hint } = sampleCallText(
+    app.sampleCall ?? { task: names[0] ?? '', parameters: [], args: [], kwargs: {} },
+  );
   const { sentence, command } = inTypedContext(call, {
-    sentence: `The app has the tasks ${names.slice(0, shownTasks).join(', ')}${more}.`,
-    command: `kubectl arpeggio call ${shellWord(names[0] ?? '')} --args '[]' -n ${call.cluster.namespace}`,
+    sentence: `The app has the tasks ${names.slice(0, shownTasks).join(', ')}${more}.${hint}`,
+    command: `kubectl arpeggio call ${words} -n ${call.cluster.namespace}`,
   });
   return [
     ...(app.hasSchedule ? ['NOTE: the app has a schedule, which this pool does not send.'] : []),
     'Without --apply, init prints these objects, with comments on what you may want to choose.',
     ...(names.length === 0 ? ['NOTE: the app has no tasks; check --app.'] : [sentence, `Try: ${command}`]),
   ];
+}
+
+function sampleCallText({ task, parameters, args, kwargs }: NonNullable<FoundApp['app']['sampleCall']>) {
+  const named = Object.keys(kwargs).length === 0 ? [] : ['--kwargs', JSON.stringify(kwargs)];
+  return {
+    words: [task, '--args', JSON.stringify(args), ...named].map(shellWord).join(' '),
+    hint: parameters.length === 0 ? '' : ` ${task} needs ${parameters.join(', ')}: put in values of your own.`,
+  };
 }
 
 function resourceOf({ kind }: KubeObject): Resource {

@@ -234,6 +234,13 @@ describe('init --apply', () => {
     expect(err).toContain("Try: kubectl arpeggio call receipt --args '[]' -n ml");
   });
 
+  test('suggests a call that fits the signature of its task', async () => {
+    const sampleCall = { task: 'render', parameters: ['page', 'to'], args: [1], kwargs: { to: 'text' } };
+    const { err } = await applied({ sampleCall }, { 'arpeggio.dev/init': 'shop' });
+    expect(err).toContain('render needs page, to: put in values of your own');
+    expect(err).toContain(`Try: kubectl arpeggio call render --args '[1]' --kwargs '{"to":"text"}' -n ml`);
+  });
+
   test.each([
     ['NotFound', 2, /^nothing is applied: namespace ml has no connection .* with -n/],
     ['Forbidden', 0, /^$/],

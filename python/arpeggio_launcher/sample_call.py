@@ -1,0 +1,41 @@
+"""Makes up a call that fits the signature of a task, for `kubectl arpeggio init` to suggest."""
+
+from __future__ import annotations
+
+import inspect
+import re
+import sys
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from celery import Task
+
+SAMPLES_BY_TYPE: dict[str, object] = {'str': 'text', 'bool': True, 'list': [], 'tuple': [], 'sequence': [], 'dict': {}}
+
+
+def sample_call_of(task: Task) -> dict[str, Any] | None:
+    """A value for each required parameter. None if the task has no signature that Python can read."""
+    options: dict[str, Any] = {}
+    if sys.version_info >= (3, 14):  # It would evaluate annotations, whose names may exist only for type checkers.
+        from annotationlib import Format
+
+        options['annotation_format'] = Format.STRING
+    try:
+        parameters = inspect.signature(task.run, **options).parameters.values()
+    except (TypeError, ValueError):
+        return None
+    required = [each for each in parameters if each.default is each.empty]
+    positional = [each for each in required if each.kind in (each.POSITIONAL_ONLY, each.POSITIONAL_OR_KEYWORD)]
+    named = [each for each in required if each.kind is each.KEYWORD_ONLY]
+    return {
+        'task': task.name,
+        'parameters': [each.name for each in (*positional, *named)],
+        'args': [_sample_for(each) for each in positional],
+        'kwargs': {each.name: _sample_for(each) for each in named},
+    }
+
+
+def _sample_for(parameter: inspect.Parameter) -> object:
+    annotation = parameter.annotation
+    name = annotation.__name__ if isinstance(annotation, type) else str(annotation)
+    return SAMPLES_BY_TYPE.get(re.split(r'[\[ ]', name)[0].rpartition('.')[2].lower(), 1)
