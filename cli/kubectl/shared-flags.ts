@@ -1,6 +1,5 @@
 /** Flags that several commands have, each with its description. */
 
-export const watch = ['-w, --watch', 'show the run until it ends; the exit code is its outcome'] as const;
 export const output = ['-o, --output <format>', 'json, yaml, name or wide'] as const;
 export const parameter = [
   '-p, --parameter <name=value...>',
@@ -12,7 +11,7 @@ export const installedIn = [
 ] as const;
 export const noCache = ['--no-cache', 'run tasks with cache even if it has their results, and replace those'] as const;
 export const staying = [
-  watch,
+  ['-w, --watch', 'show the run until it ends; the exit code is its outcome'],
   ['--wait', 'wait until the run ends; the exit code is its outcome'],
   ['--logs', 'print what its tasks write until the run ends; the exit code is its outcome'],
 ] as const;

@@ -1,6 +1,6 @@
 import { fleetCommands } from './fleet/fleet-commands.ts';
 import { initFlags } from './init/init-flags.ts';
-import { noCache, output, parameter, staying, watch } from './shared-flags.ts';
+import { noCache, output, parameter, staying } from './shared-flags.ts';
 import type { Subcommand } from './subcommand.ts';
 
 const runs: readonly Subcommand[] = [
@@ -39,6 +39,8 @@ const runs: readonly Subcommand[] = [
     options: [
       ['-a, --args <json>', "its positional arguments, such as '[2, 3]'"],
       ['-k, --kwargs <json>', `its named arguments, such as '{"to": "ada"}'`],
+      ...staying,
+      output,
     ],
     load: async () => (await import('./runs/call-task.ts')).callTask,
   },
@@ -90,9 +92,10 @@ const steering: readonly Subcommand[] = [
     usage: 'retry [names...]',
     summary: 'run again what failed, was lost or was cancelled; what succeeded stays',
     options: [
-      watch,
       ['--items', 'also the items of maps whose failure was allowed, and then the steps after them'],
       ['--deadline <duration>', 'the new deadline, counted from the beginning; none removes it'],
+      ...staying,
+      output,
     ],
     names: 'workflow',
     load: async () => (await import('./runs/steer.ts')).retryRuns,
@@ -113,7 +116,7 @@ const steering: readonly Subcommand[] = [
   {
     usage: 'cancel [names...]',
     summary: 'end runs: what waits is withdrawn, what runs is asked to stop',
-    options: [watch],
+    options: [...staying, output],
     names: 'workflow',
     load: async () => (await import('./runs/steer.ts')).cancelRuns,
   },
@@ -127,7 +130,7 @@ const steering: readonly Subcommand[] = [
   {
     usage: 'resume [names...]',
     summary: 'let a suspended run or a paused queue/NAME or pool/NAME go on',
-    options: [],
+    options: staying,
     names: 'workflow',
     load: async () => (await import('./runs/steer.ts')).resumeObjects,
   },

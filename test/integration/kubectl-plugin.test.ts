@@ -75,7 +75,7 @@ test('items whose failure was allowed: which, why, and once more with the steps 
   expect((await arpeggio('failures', 'items')).stdout).toMatch(/fickle +2 +"item-1" +Continued +RangeError: item-1 is/);
   expect((await arpeggio('retry', 'items')).stderr).toContain('--items runs those within maps again');
   lab.open('item-1');
-  expect(await arpeggio('retry', 'items', '--items', '--watch')).toMatchObject({ code: 0 });
+  expect(await arpeggio('retry', 'items', '--items', '--wait')).toMatchObject({ code: 0 });
   const status = await lab.untilStatus('items', ({ round, state }) => round === 1 && state === 'Succeeded');
   expect([status.result, status.failed, status.lost]).toEqual([['item-0', 'item-0', 'item-1'], 0, undefined]);
   expect((await arpeggio('failures', 'items')).stderr).toBe('nothing has failed in items\n');
@@ -83,7 +83,10 @@ test('items whose failure was allowed: which, why, and once more with the steps 
 
 test('call prints the result of one task, or where to read why it failed', async () => {
   lab.open('called-1');
-  expect(await arpeggio('call', 'gate', '--args', '["called-1"]')).toMatchObject({ code: 0, stdout: '"called-1"\n' });
+  expect(await arpeggio('call', 'gate', '--args', '["called-1"]', '--wait')).toMatchObject({
+    code: 0,
+    stdout: '"called-1"\n',
+  });
   const { code, stdout, stderr } = await arpeggio('call', 'fickle', '-a', '["called-2"]');
   expect([code, stdout]).toEqual([1, '']);
   expect(stderr).toMatch(/called-2 is not open.*\nTry: kubectl arpeggio logs call-\w+ -n ml --failed --context=\S+\n$/);

@@ -12,9 +12,10 @@ import { Unusable } from '../../exit-code.ts';
 import { textOption, type Call } from '../call.ts';
 import { findWorkflow } from '../objects.ts';
 import { outcomes } from '../outcome.ts';
+import { formatOf } from '../print-objects.ts';
 import { inTypedContext } from '../typed-context.ts';
 import { showResult } from './result.ts';
-import { waitForRun } from './watch-run.ts';
+import { stayWithRun } from './stay-with-run.ts';
 
 const forms = {
   args: { opens: '[', wanted: "a list in JSON, such as '[2, 3]'" },
@@ -26,10 +27,13 @@ export async function callTask(call: Call): Promise<number> {
   const { client, namespace } = call.cluster;
   const draft = { apiVersion, kind: 'Workflow', metadata: { generateName: 'call-', namespace }, spec: specOf(call) };
   const object = draft as unknown as KubeObject;
+  // A wrong -o is refused before there is a Workflow.
+  formatOf(call);
   await assertSomeQueue(call);
   const workflow = await createObject<Workflow & KubeObject>(client, resources.workflows, object, 'Strict');
   const { name } = workflow.metadata;
-  const code = await waitForRun(call, workflow);
+  const onStderr = { ...call.terminal, out: (text: string) => call.terminal.err(text) };
+  const code = await stayWithRun({ ...call, terminal: onStderr }, workflow);
   if (code === outcomes.Succeeded) return showResult({ ...call, words: [name] });
   if (call.signal.aborted) return code;
   const { command } = inTypedContext(call, whyWorkflow(await findWorkflow(call, name)));

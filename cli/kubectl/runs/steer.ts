@@ -2,15 +2,17 @@ import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { nextRound } from '#core/why/next-round.ts';
 import type { KubeObject } from '#io/kube/object.ts';
+import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
 import { isSet, textOption, type Call } from '../call.ts';
 import { findObject, findWorkflow, kinds, type Kind } from '../objects.ts';
 import { outcomes } from '../outcome.ts';
+import { formatOf, printObjects } from '../print-objects.ts';
 import { changeRun, promoted } from './change-run.ts';
 import { hasEnded } from './follow-run.ts';
-import { watchWorkflow } from './watch-run.ts';
+import { isStaying, stayWithRun } from './stay-with-run.ts';
 
 const nothingToRetry: ReadonlySet<string | undefined> = new Set(['Succeeded', 'Invalid', 'SpecChanged', 'DataLost']);
 
@@ -63,22 +65,24 @@ async function steerRuns(call: Call, changeOf: (workflow: Workflow) => Change): 
     const workflow = await findWorkflow(call, name);
     changes.push({ workflow, ...changeOf(workflow) });
   }
+  const isPrinted = ['json', 'yaml', 'name'].includes(formatOf(call) ?? '');
   for (const { workflow, said, spec } of changes) {
     await changeRun(call, workflow, spec);
-    call.terminal.out(`${workflow.metadata.name} ${said}\n`);
+    if (!isPrinted) call.terminal.out(`${workflow.metadata.name} ${said}\n`);
   }
-  if (!isSet(call, 'watch')) return outcomes.Succeeded;
-  return watchEach(
-    call,
-    changes.map(({ workflow }) => workflow.metadata.name),
-  );
+  const names = changes.map(({ workflow }) => workflow.metadata.name);
+  if (isPrinted) {
+    const objects = await Promise.all(names.map((name) => findWorkflow(call, name)));
+    printObjects(call, resources.workflows, { objects, isOne: objects.length === 1 });
+  }
+  return stayWithEach(call, names);
 }
 
-/** One after the other. The exit code is the outcome of the first that did not succeed. */
-async function watchEach(call: Call, names: readonly string[]): Promise<number> {
+/** One after the other, if the flags ask for it. The exit code is the outcome of the first that did not succeed. */
+async function stayWithEach(call: Call, names: readonly string[]): Promise<number> {
   const codes: number[] = [];
-  for (const name of names) {
-    const code = await watchWorkflow(call, await findWorkflow(call, name));
+  for (const name of isStaying(call) ? names : []) {
+    const code = await stayWithRun(call, await findWorkflow(call, name));
     if (code === outcomes.Cancelled) return code;
     codes.push(code);
   }
@@ -91,7 +95,14 @@ export async function suspendObjects(call: Call): Promise<number> {
 }
 
 export async function resumeObjects(call: Call): Promise<number> {
-  return hold(call, false);
+  const other = call.words.find((word) => namedObject(word).kind !== 'workflow');
+  if (other !== undefined && isStaying(call))
+    throw new Unusable(`${other} has no end to wait for; --watch, --wait and --logs go only with runs`);
+  await hold(call, false);
+  return stayWithEach(
+    call,
+    call.words.map((word) => namedObject(word).name),
+  );
 }
 
 async function hold(call: Call, isHeld: boolean): Promise<number> {

@@ -17,9 +17,8 @@ import { isSet, textOption, type Call } from '../call.ts';
 import { findWorkflow, onlyWord } from '../objects.ts';
 import { outcomes } from '../outcome.ts';
 import { formatOf, printObjects } from '../print-objects.ts';
-import { followLogs } from '../logs/logs.ts';
+import { isStaying, stayWithRun } from './stay-with-run.ts';
 import { givenValues, specWithValues, templateNamedBy } from './template-runs.ts';
-import { waitForRun, watchWorkflow } from './watch-run.ts';
 
 interface Draft {
   readonly metadata: Readonly<Record<string, unknown>> & { readonly name?: string };
@@ -99,9 +98,7 @@ async function begin(call: Call, given: Draft): Promise<number> {
   const workflow = await create(call, isSet(call, 'generateName') ? renamed(draft) : draft);
   if (!printObjects(call, resources.workflows, { objects: [workflow], isOne: true }))
     call.terminal.out(`${workflow.metadata.name} is submitted\n`);
-  if (isSet(call, 'watch')) return watchWorkflow(call, workflow);
-  if (isSet(call, 'logs')) return followLogs(call, workflow);
-  if (isSet(call, 'wait')) return waitForRun(call, workflow);
+  if (isStaying(call)) return stayWithRun(call, workflow);
   const { name, namespace } = workflow.metadata;
   call.terminal.err(`kubectl arpeggio watch ${name} -n ${namespace} shows it\n`);
   return outcomes.Succeeded;
