@@ -12,9 +12,11 @@ export type CommandOptions = {
 
 export type CommandOutcome = { readonly code: number | null; readonly stdout: string; readonly stderr: string };
 
+const defaultTimeoutMs = 600_000;
+
 /**
- * Runs a program to its end and resolves with any exit code. Rejects if the program cannot be started or takes too
- * long.
+ * Runs a program to its end and resolves with any exit code, which is null if a signal or the time limit ended it.
+ * Rejects if the program cannot be started.
  */
 export function tryCommand(
   command: string,
@@ -26,7 +28,7 @@ export function tryCommand(
       cwd: options.cwd,
       env: { ...process.env, ...options.env },
       stdio: [options.input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
-      timeout: options.timeoutMs ?? 600_000,
+      timeout: options.timeoutMs ?? defaultTimeoutMs,
       killSignal: 'SIGKILL',
     });
     const stdout: Buffer[] = [];
@@ -49,9 +51,16 @@ export async function runCommand(
   args: readonly string[],
   options: CommandOptions = {},
 ): Promise<string> {
+  const [startMs, { timeoutMs = defaultTimeoutMs }] = [performance.now(), options];
   const { code, stdout, stderr } = await tryCommand(command, args, options);
   if (code === 0) return stdout;
   const said = (stderr.trim() === '' ? stdout : stderr).trim().slice(-2_000);
+  if (code === null && performance.now() - startMs >= timeoutMs) {
+    const output = said === '' ? '' : `. Its output until then, which may be unrelated:\n${said}`;
+    throw new Error(
+      `${command} ${args.join(' ')} was stopped: its time limit of ${timeoutMs / 1_000} s passed${output}`,
+    );
+  }
   throw new Error(`${command} ${args.join(' ')} ended with ${code === null ? 'a signal' : `code ${code}`}: ${said}`);
 }
 

@@ -7,6 +7,8 @@ import { sidebarOf } from './sidebar.ts';
 import { sitePages } from './site-pages.ts';
 
 const sources = join(import.meta.dirname, 'vitepress');
+/** The build takes under a minute, but many times that on a slow or busy machine. */
+const buildTimeoutMs = 30 * 60_000;
 
 /** VitePress has a lock file of its own and goes into the cache, so that only who builds the site downloads it. */
 export function installSiteGenerator(): Promise<string> {
@@ -29,7 +31,7 @@ export async function buildSite(target: string, base = '/'): Promise<number> {
       writeFileSync(join(folder, path), content);
     }
     const program = join(generator, 'node_modules/vitepress/bin/vitepress.js');
-    await runCommand(process.execPath, [program, 'build', folder, '--outDir', target]);
+    await runCommand(process.execPath, [program, 'build', folder, '--outDir', target], { timeoutMs: buildTimeoutMs });
     return [...pages.keys()].filter((path) => path.endsWith('.md')).length;
   } finally {
     rmSync(folder, { recursive: true });
