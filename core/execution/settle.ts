@@ -20,7 +20,7 @@ import {
 } from '../celery/task-message.ts';
 import { applySignature, groupTuple, taskTuple, type Applied, type ChordHeader } from './apply-signature.ts';
 import { errbackDrafts } from './errbacks.ts';
-import { failedLetterOf } from './failed-letter.ts';
+import { failedLetterOf, type LetterCause } from './failed-letter.ts';
 import { neverRun, type NeverRun } from './never-run.ts';
 import type { EndOutcome, Outcome, Poisonous, Raised } from './outcome.ts';
 import type { SettleContext } from './settle-context.ts';
@@ -40,7 +40,7 @@ export interface Leavings {
   /** How the task ended, even if its result is not stored. Undefined for a task that wants no result. */
   readonly ended: ResultMeta | undefined;
   /** Set when the message is kept for people to look at. */
-  readonly deadLetter: { readonly reason: string; readonly message: string } | undefined;
+  readonly deadLetter: LetterCause | undefined;
 }
 
 /** The result of one member, for its chord. */

@@ -27,6 +27,8 @@ export interface DeadLetter {
   readonly message: string;
   /** The original message. */
   readonly text: string;
+  /** If true, it is kept only for a queue with `keptFailures`. */
+  readonly needsKeepFailed?: boolean;
 }
 
 /**

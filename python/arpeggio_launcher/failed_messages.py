@@ -1,4 +1,4 @@
-"""Keeps the message of a failed task as a dead letter, if its TaskQueue asks for that.
+"""Keeps the message of a failed task as a dead letter, if its TaskQueue asks for that or the task is unknown.
 
 `core/execution/failed-letter.ts` has the same rule. The letter is written before the message is acknowledged.
 """
@@ -33,7 +33,7 @@ class FailedMessages:
         if ending.why_given_up and shared.MOST_DEATHS_HEADER not in fields:
             self._write(request.message, title, 'Poison', ending.why_given_up)
         elif not is_of_workflow(request.id, fields):
-            self._write(request.message, title, 'Failed', str(ending.details['error']))
+            self._write(request.message, title, 'Failed', str(ending.details['error']), needs_keep_failed=True)
 
     def keep_unknown(
         self, on_unknown: Callable[..., Any], consumer: Consumer, body: Any, message: Message, error: Exception
@@ -43,11 +43,11 @@ class FailedMessages:
             self._write(message, f'{task.name}[{task.id}]', 'Failed', task.error[: shared.MOST_ERROR_CHARACTERS])
         return on_unknown(consumer, body, message, error)
 
-    def _write(self, message: Message, title: str, reason: str, why: str) -> None:
+    def _write(self, message: Message, title: str, reason: str, why: str, *, needs_keep_failed: bool = False) -> None:
         books = self._books
         try:
             queue = origin_of(message)
-            if reason == 'Poison' or books.client.hexists(books.prefix + shared.KEPT_FAILURES_KEY, queue):
+            if not needs_keep_failed or books.client.hexists(books.prefix + shared.KEPT_FAILURES_KEY, queue):
                 text = dumps(message._raw) if hasattr(message, '_raw') else text_on_rabbit(message, queue)
                 keep_dead_letter(books, queue, reason, why, text)
         except Exception as trouble:  # Nothing may keep Celery from ending the task.

@@ -30,7 +30,7 @@ beforeAll(async () => {
 afterEach(async () => {
   await Promise.all(workers.splice(0).map((worker) => worker.stop('SIGKILL')));
   // What one test leaves behind must not reach the worker of the next.
-  await queues.del('celery', 'unacked', 'unacked_index');
+  await queues.del('celery', 'unacked', 'unacked_index', 'arp:dead:celery');
 });
 
 afterAll(async () => {

@@ -23,7 +23,7 @@ export const deadLetterSchema = z
   .strictObject({
     ...messageFields,
     reason: text(
-      'Why it is dead, in one word: Poison for a task that killed its workers, or Failed for a failed task whose TaskQueue has keepFailed.',
+      'Why it is dead, in one word: Poison for a task that killed its workers, or Failed for a task that its worker does not know, and for a failed task whose TaskQueue has keepFailed.',
     ),
     message: text('Why it is dead, in a sentence.'),
     count: z

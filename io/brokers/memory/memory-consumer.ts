@@ -1,4 +1,3 @@
-import { failedReason } from '#core/execution/failed-letter.ts';
 import { isCleared } from '#core/celery/suspicion.ts';
 import type { ResultStore } from '../../results/result-store.ts';
 import { processTimers } from '../../process-timers.ts';
@@ -60,7 +59,7 @@ export class MemoryConsumer implements Consumer {
       await broker.publish(publications);
       if (!isRetry) await results.store(writes);
       broker.dead.push(
-        ...deadLetters.filter((each) => each.reason !== failedReason || broker.traffic.keepsFailures(each.queue)),
+        ...deadLetters.filter((each) => each.needsKeepFailed !== true || broker.traffic.keepsFailures(each.queue)),
       );
       if (tag === undefined) continue;
       broker.release(tag);

@@ -1,6 +1,5 @@
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
-import { failedReason } from '#core/execution/failed-letter.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
 import { ResultStoreUnavailable } from '../../results/result-store.ts';
 import { BrokerUnavailable, type DeadLetter, type Settlement } from '../broker.ts';
@@ -43,7 +42,7 @@ export function settlementArguments(
   for (const { id } of results) args.push(keyPrefix + id);
   for (const { text } of results) args.push(text);
   for (const each of dead)
-    args.push(keys.dead(each.queue), deadText(each), each.reason === failedReason ? each.queue : '');
+    args.push(keys.dead(each.queue), deadText(each), each.needsKeepFailed === true ? each.queue : '');
   args.push(...tags);
   return args;
 }
