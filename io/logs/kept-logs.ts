@@ -24,7 +24,17 @@ export class KeptLogs {
   /** A log without text removes what was saved while its attempt ran. Resolves to false if Redis is too full for logs. */
   async write(logs: readonly KeptLog[]): Promise<boolean> {
     const args = logs.flatMap((log) => [log.id, log.task, log.beganAtMs, log.state, log.text && JSON.stringify(log)]);
-    return (await answered(writeLogs.run(this.#client, this.#keys, args))) === 1;
+    return (await answered(writeLogs.run(this.#client, this.#keys, [...(await this.#readMemory()), ...args]))) === 1;
+  }
+
+  /** `maxmemory` and `used_memory`, each empty if the server does not give it to this account. */
+  async #readMemory(): Promise<readonly string[]> {
+    const reading = this.#client.info('memory').catch((error: unknown) => {
+      if ((error as Error).name === 'ReplyError') return '';
+      throw error;
+    });
+    const info = await answered(reading);
+    return [/^maxmemory:(\d+)/m, /^used_memory:(\d+)/m].map((field) => field.exec(info)?.[1] ?? '');
   }
 
   /** The `most` latest logs of the tasks with these ids, or of all tasks. */

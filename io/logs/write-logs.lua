@@ -1,16 +1,17 @@
 -- Stores logs of attempts, and keeps those of one namespace within their bounds.
--- KEYS: texts (hash), index (sorted by text), bytes of each group, ages. ARGV: five for each log: id, task, start, state,
--- and its JSON. Without JSON, what was saved while the attempt ran is removed. Returns 0 if Redis is too full for logs.
+-- KEYS: texts (hash), index (sorted by text), bytes of each group, ages. ARGV: `maxmemory` and `used_memory` of INFO,
+-- which Redis Cloud does not offer to scripts, each empty if unknown. Then five for each log: id, task, start, state, and
+-- its JSON. Without JSON, what was saved while the attempt ran is removed. Returns 0 if Redis is too full for logs.
 local texts, index, sizes, ages = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local nowMs = redis.call('TIME')[1] * 1000
 
 -- Results come first: logs take a twentieth of the memory at most, and none of its last tenth.
-local memory = redis.pcall('INFO', 'memory')
-if type(memory) ~= 'string' then memory = '' end
-local maxmemory = tonumber(string.match(memory, '\nmaxmemory:(%d+)')) or 0
-local isFull = maxmemory > 0 and (tonumber(string.match(memory, '\nused_memory:(%d+)')) or 0) > maxmemory * 0.9
+local maxmemory, used = tonumber(ARGV[1]), tonumber(ARGV[2]) or 0
+local isFull = (maxmemory or 0) > 0 and used > maxmemory * 0.9
+-- A server that does not name its limit has at least the memory in use, and at least the 30 MB of Redis Cloud's smallest plan.
+local limit = maxmemory or math.max(used, 30000000)
 local mostBytes = LOG_NAMESPACE_BYTES
-if maxmemory > 0 then mostBytes = math.min(mostBytes, maxmemory / 20) end
+if limit > 0 then mostBytes = math.min(mostBytes, limit / 20) end
 
 -- An entry is `group \n start \n id`. It stands in the index twice: after `g` as it is, and after `i` with the id first.
 local function parts(entry)
@@ -35,7 +36,7 @@ end
 -- A Redis that evicts keys may have taken one of the four.
 if redis.call('EXISTS', texts, index, sizes, ages) < 4 then redis.call('DEL', texts, index, sizes, ages) end
 
-for at = 1, #ARGV, 5 do
+for at = 3, #ARGV, 5 do
   local id, task = string.gsub(ARGV[at], '\n', ' '), string.gsub(ARGV[at + 1], '\n', ' ')
   local rest = task .. '\n' .. string.rep('0', 14 - #ARGV[at + 2]) .. ARGV[at + 2] .. '\n' .. id
   local state, text = ARGV[at + 3], ARGV[at + 4]

@@ -2318,12 +2318,11 @@ return tonumber(before)
 WRITE_LOGS_LUA = r"""
 local texts, index, sizes, ages = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local nowMs = redis.call('TIME')[1] * 1000
-local memory = redis.pcall('INFO', 'memory')
-if type(memory) ~= 'string' then memory = '' end
-local maxmemory = tonumber(string.match(memory, '\nmaxmemory:(%d+)')) or 0
-local isFull = maxmemory > 0 and (tonumber(string.match(memory, '\nused_memory:(%d+)')) or 0) > maxmemory * 0.9
+local maxmemory, used = tonumber(ARGV[1]), tonumber(ARGV[2]) or 0
+local isFull = (maxmemory or 0) > 0 and used > maxmemory * 0.9
+local limit = maxmemory or math.max(used, 30000000)
 local mostBytes = 16777216
-if maxmemory > 0 then mostBytes = math.min(mostBytes, maxmemory / 20) end
+if limit > 0 then mostBytes = math.min(mostBytes, limit / 20) end
 local function parts(entry)
   local group, start, id = string.match(entry, '^(.-)\n(.-)\n(.*)$')
   return group, 'i' .. id .. '\n' .. start .. '\n' .. group
@@ -2341,7 +2340,7 @@ local function drop(entry)
   if redis.call('HDEL', texts, entry) == 1 then count(entry, group, textBytes, -1) end
 end
 if redis.call('EXISTS', texts, index, sizes, ages) < 4 then redis.call('DEL', texts, index, sizes, ages) end
-for at = 1, #ARGV, 5 do
+for at = 3, #ARGV, 5 do
   local id, task = string.gsub(ARGV[at], '\n', ' '), string.gsub(ARGV[at + 1], '\n', ' ')
   local rest = task .. '\n' .. string.rep('0', 14 - #ARGV[at + 2]) .. ARGV[at + 2] .. '\n' .. id
   local state, text = ARGV[at + 3], ARGV[at + 4]

@@ -9,8 +9,12 @@ class FullRedis:
     def register_script(self, _):
         return self.write
 
+    def info(self, _):
+        return {'used_memory': 7}
+
     def write(self, keys, args):
-        self.ids += [] if self.is_full else args[::5]
+        assert args[:2] == ['', 7]
+        self.ids += [] if self.is_full else args[2::5]
         return not self.is_full
 
 

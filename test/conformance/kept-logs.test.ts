@@ -65,6 +65,24 @@ test('logs take a twentieth of a small Redis, and nothing of one that is nearly 
   expect(await idsIn(logs, rangesOfStep('late'), 9)).toEqual([]);
 });
 
+test('the bound holds where scripts may not call INFO', async () => {
+  const client = redis.client();
+  onTestFinished(async () => {
+    await client.config('SET', 'maxmemory', 0);
+  });
+  await client.config('SET', 'maxmemory', 60 * mebibyte);
+  // The script runs under an account without INFO, and the plain command under one with it.
+  await client.call('ACL', 'SETUSER', 'scripts', 'on', '>scripts', '~*', '+@all', '-info');
+  const limited = redis.client({ account: 'scripts:scripts' });
+  await flood(new KeptLogs(limited, '', 'untold'), 250);
+  expect(await bytesOf('untold')).toBeLessThan(1_500_000);
+  expect(await bytesOf('untold')).toBeGreaterThan(1_300_000);
+
+  await flood(new KeptLogs(Object.assign(limited, { info: () => client.info('memory') }), '', 'told'), 250);
+  expect(await bytesOf('told')).toBeLessThan(3 * mebibyte);
+  expect(await bytesOf('told')).toBeGreaterThan(2.5 * mebibyte);
+});
+
 test('a step is found with all its attempts and rounds, and a run with all its steps', async () => {
   const logs = new KeptLogs(redis.client(), '', 'steps');
   const base = { run48: '0123456789ab', round: 0, step: 1, member: 3, attempt: 0, kind: 'Message' } as const;

@@ -7,7 +7,7 @@ import threading
 from collections import deque
 from typing import Any
 
-from redis import Redis, RedisError
+from redis import Redis, RedisError, ResponseError
 
 from .. import shared_with_operator as shared
 from ..pod_status import log
@@ -19,6 +19,7 @@ SPARE_STATES = ('Unfinished', 'Succeeded')
 
 class LogSender:
     def __init__(self, client: Redis, results_prefix: str, namespace: str) -> None:
+        self._client = client
         self._write = client.register_script(shared.WRITE_LOGS_LUA)
         self._keys = [results_prefix + key.format(namespace=namespace) for key in shared.LOG_KEYS]
         self._failures: deque[dict[str, Any]] = deque(maxlen=shared.MOST_WAITING_LOGS)
@@ -58,7 +59,7 @@ class LogSender:
 
     def _send_some(self) -> None:
         part = list(self._waiting.items())[: shared.MOST_LOGS_IN_WRITE]
-        args = []
+        args = self._read_memory()
         for _, kept in part:
             text = kept['text'] and json.dumps(kept, separators=(',', ':'), ensure_ascii=False)
             args += [kept['id'], kept['task'], kept['beganAtMs'], kept['state'], text]
@@ -66,6 +67,14 @@ class LogSender:
             raise RedisError('Redis has less than a tenth of its memory left')
         for key, _ in part:
             del self._waiting[key]
+
+    def _read_memory(self) -> list[Any]:
+        """`maxmemory` and `used_memory`, each empty if the server does not give it to this account."""
+        try:
+            info: Any = self._client.info('memory')
+        except ResponseError:
+            info = {}
+        return [info.get('maxmemory', ''), info.get('used_memory', '')]
 
     def _warn(self, why: object) -> None:
         if not self._has_warned:
