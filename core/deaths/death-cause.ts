@@ -8,7 +8,16 @@ export const unknownCause: DeathCause = 'cause unknown';
 
 /** `limit` is a quantity such as `256Mi`. Undefined if none is set. */
 export function outOfMemory(limit: string | undefined): DeathCause {
-  return `out of memory (${limit === undefined ? 'no limit is set' : `limit ${limit}`})`;
+  return `out of memory (${limitText(limit)})`;
+}
+
+/** For a container that was killed without a reported reason: container runtimes sometimes miss the kernel's OOM event. */
+export function unexplainedKill(limit: string | undefined): DeathCause {
+  return `${bySignal(9)}, ${byExitCode(137)}, probably for lack of memory (${limitText(limit)}; Kubernetes gave no reason)`;
+}
+
+function limitText(limit: string | undefined): string {
+  return limit === undefined ? 'no limit is set' : `limit ${limit}`;
 }
 
 /** The causes of several deaths, the earliest first, as one. */
@@ -20,7 +29,7 @@ export function causeOfAll(causes: readonly DeathCause[]): DeathCause {
 export const deathTypes: ReadonlySet<string> = new Set(['WorkerLost', 'WorkerLostError', 'PoisonMessage']);
 
 const causeWords =
-  /out of memory \((?:limit [\w.]+|no limit is set)\)|signal \d+ \(SIG\w+\)|exit ?code \d+|its pod was (?:deleted|evicted|preempted)|(?:spot )?node [\w.-]+ (?:shut down|was lost)/;
+  /out of memory \((?:limit [\w.]+|no limit is set)\)|signal \d+ \(SIG\w+\)(?:, exit code 137, probably for lack of memory)?|exit ?code \d+|its pod was (?:deleted|evicted|preempted)|(?:spot )?node [\w.-]+ (?:shut down|was lost)/;
 
 /** The first cause that the message of such an error names, in short. It has none of a user's data. */
 export function causeIn(message: string): DeathCause | undefined {

@@ -139,7 +139,10 @@ function likelyCause({ lastEnd }: PodFacts, { runtime, hasOwnProbe }: PoolReadyF
   if (hasOwnProbe === true && codesAfterStop.has(lastEnd?.exitCode))
     return ". If the pod's events say that spec.livenessProbe failed, correct the probe or give it more time";
   const wayOut = wayOutOfRefusedFile(lastWords(lastEnd?.message ?? ''), runtime);
-  return wayOut === undefined ? '' : `. ${wayOut}`;
+  if (wayOut !== undefined) return `. ${wayOut}`;
+  return lastEnd?.exitCode === 137 && lastEnd.message === ''
+    ? ". Kubernetes gave no reason; probably it lacked memory. Unless the pod's events name a failed probe, raise spec.resources.limits.memory or lower spec.concurrency"
+    : '';
 }
 
 function verdict(status: Verdict['status'], reason: WorkerPoolReadyReason, message: string): Verdict {

@@ -1,6 +1,6 @@
 import { cutText } from '#core/base/cut-text.ts';
 import type { ContainerEnd } from '#core/deaths/container-end.ts';
-import { byExitCode, bySignal, outOfMemory, type DeathCause } from '#core/deaths/death-cause.ts';
+import { byExitCode, bySignal, outOfMemory, unexplainedKill, type DeathCause } from '#core/deaths/death-cause.ts';
 import { isNodeLost } from './lost-node.ts';
 import type { ContainerStatus, ObservedCondition, Pod, TerminatedState } from './observed-objects.ts';
 import { isEndedPod, workerOf } from './pod-facts.ts';
@@ -61,8 +61,9 @@ function isOutOfMemory({ reason, exitCode }: TerminatedState): boolean {
 
 function ownCause(ended: TerminatedState, { spec }: Pod): DeathCause {
   const { exitCode } = ended;
-  if (isOutOfMemory(ended))
-    return outOfMemory(spec?.containers?.find(({ name }) => name === 'worker')?.resources?.limits?.memory);
+  const limit = spec?.containers?.find(({ name }) => name === 'worker')?.resources?.limits?.memory;
+  if (isOutOfMemory(ended)) return outOfMemory(limit);
+  if (exitCode === 137) return unexplainedKill(limit);
   const isSignal = exitCode > 128 && exitCode < 160;
   return isSignal ? `${bySignal(exitCode - 128)}, ${byExitCode(exitCode)}` : byExitCode(exitCode);
 }

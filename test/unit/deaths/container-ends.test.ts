@@ -40,7 +40,10 @@ test.for<[Pod, string]>([
   [podOf({ state: ended(137, 'OOMKilled') }, {}, { spec: { containers: [] } }), 'out of memory (no limit is set)'],
   [podOf({ state: ended(0, 'OOMKilled') }, {}, asked), 'its pod was deleted'],
   [podOf({ state: { waiting: {} }, lastState: ended(139) }, {}, later), 'signal 11 (SIGSEGV), exit code 139'],
-  [podOf({ state: ended(137) }, target('EvictionByEvictionAPI'), later), 'signal 9 (SIGKILL), exit code 137'],
+  [
+    podOf({ state: ended(137) }, target('EvictionByEvictionAPI'), later),
+    'signal 9 (SIGKILL), exit code 137, probably for lack of memory (limit 256Mi; Kubernetes gave no reason)',
+  ],
   [podOf({ state: ended(0) }, {}, removed), 'its pod was deleted'],
   [
     podOf({ state: ended(137) }, target('EvictionByEvictionAPI', 15), removed),
