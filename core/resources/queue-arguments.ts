@@ -24,7 +24,12 @@ const knownArguments = z.object({
   'x-delivery-limit': amount(-1)
     .exactOptional()
     .describe('Only for quorum queues: how often a message may come back before it is dropped. -1: no limit.'),
-  'x-single-active-consumer': z.boolean().exactOptional().describe('If true, only one worker at a time gets messages.'),
+  'x-single-active-consumer': z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'If true, only one worker at a time gets messages. With perKey or unique, that does not hold among Celery workers.',
+    ),
   'x-queue-type': name().refine(isRefused, ownField('queueType')).exactOptional().describe('Refused: write queueType.'),
   'x-max-priority': z
     .int()

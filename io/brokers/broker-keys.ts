@@ -116,6 +116,11 @@ export class BrokerKeys {
     return `${this.#prefix}arp:wishes`;
   }
 
+  /** With RabbitMQ: the TypeScript worker that may take from a queue with `x-single-active-consumer`. It expires by itself. */
+  activeWorker(queue: string): string {
+    return `${this.#prefix}arp:active:${queue}`;
+  }
+
   /** With RabbitMQ: exists while a queue is full and refuses messages. It expires by itself. */
   full(queue: string): string {
     return `${this.#prefix}arp:full:${queue}`;

@@ -120,6 +120,11 @@ export function isLocked(error: unknown): boolean {
   return (error as { readonly code?: unknown } | undefined)?.code === 405;
 }
 
+/** Whether a quorum queue has refused `basic.get`, because it has `x-single-active-consumer`. */
+export function isSingleActiveRefusal(error: unknown): boolean {
+  return isLocked(error) && firstErrorText(error).includes('single active consumer');
+}
+
 function at({ host, port }: AmqpAddress): string {
   return `the RabbitMQ at ${host}:${port}`;
 }

@@ -8,7 +8,7 @@ import { failureFinder } from './failure-finder.ts';
 import { LiveChannel } from './live-channel.ts';
 import { LiveConnection } from './live-connection.ts';
 import type { QueueWish } from '../operator-broker.ts';
-import { compareQueue, prepareQueue } from './prepare-queue.ts';
+import { compareQueue, hasSingleActiveConsumer, prepareQueue } from './prepare-queue.ts';
 import { Publisher, type AmqpPublication, type Fate } from './publisher.ts';
 import { purgeQueue } from './purge-queue.ts';
 import { QueueCounter, type QueueCounts } from './queue-counter.ts';
@@ -26,6 +26,8 @@ export type { QueueWish } from '../operator-broker.ts';
 export interface AmqpTransport {
   /** Why the server takes no messages now, such as a lack of memory, if it said so. */
   readonly blockedBecause: string | undefined;
+  /** The queues that are known to have `x-single-active-consumer`. Feeds and taps read them only through consumers. */
+  readonly singleActiveQueues: Set<string>;
   /** Asks the server. Resolves to what is wrong with it, or to undefined if it works. Never rejects. */
   findFailure(): Promise<ServerFailure | undefined>;
   /** Makes the queue, as Celery would, if there is none of this name. An existing queue keeps its settings. */
@@ -88,13 +90,19 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
 
   const resend = async (message: AmqpPublication): Promise<Fate> =>
     (await publisher.publish([message]))[0] ?? 'Unknown';
+  const singleActiveQueues = new Set<string>();
+  const ofTaps = { connection: working, resend, singleActiveQueues };
 
   return {
+    singleActiveQueues,
     get blockedBecause() {
       return publishing.blockedBecause;
     },
     findFailure: failureFinder(address, counter, publishing),
-    prepare: (wish) => prepareQueue(working, wish),
+    prepare: (wish) => {
+      if (hasSingleActiveConsumer(wish)) singleActiveQueues.add(wish.queue);
+      return prepareQueue(working, wish);
+    },
     compare: (wish) => compareQueue(working, wish),
     publish: (messages) => publisher.publish(messages),
     waiting: async (queues) => {
@@ -103,8 +111,8 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     },
     count: (queues) => counter.count(queues),
     purge: (queue) => purgeQueue(working, queue),
-    feed: (queues, onClosed) => new QueuesFeed({ connection: working, queues, resend, onClosed }),
-    tap: (queue, onClosed) => new QueueTap({ connection: working, queue, resend, onClosed }),
+    feed: (queues, onClosed) => new QueuesFeed({ ...ofTaps, queues, onClosed }),
+    tap: (queue, onClosed) => new QueueTap({ ...ofTaps, queue, onClosed }),
     channel: (setup) => LiveChannel.kept(publishing, setup),
     close: async () => {
       await publisher.close();

@@ -29,6 +29,10 @@ export async function prepareQueue(connection: LiveConnection, wish: QueueWish):
   }
 }
 
+export function hasSingleActiveConsumer(wish: Pick<QueueWish, 'arguments'>): boolean {
+  return wish.arguments?.['x-single-active-consumer'] === true;
+}
+
 const inequivalent = /inequivalent arg '([^']*)' for queue .*: received (.*) but current is (.*?)"?$/s;
 
 /** Declares the queue as a Celery program would. RabbitMQ names the first argument that differs. */

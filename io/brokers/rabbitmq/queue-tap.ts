@@ -2,7 +2,7 @@ import type { Channel, ConsumeMessage, GetMessage } from 'amqplib';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import { markedAsSentAnew, sentAnewHeader, textFromAmqp } from '#core/celery/amqp-message.ts';
 import { processTimers, rest } from '../../process-timers.ts';
-import { isMissing } from './amqp-failure.ts';
+import { isMissing, isSingleActiveRefusal } from './amqp-failure.ts';
 import { LiveChannel } from './live-channel.ts';
 import type { LiveConnection } from './live-connection.ts';
 import type { AmqpPublication, Fate } from './publisher.ts';
@@ -12,6 +12,8 @@ const TRY_AGAIN_MS = 1_000;
 const MANY = 4;
 /** How long a consumer waits for messages that the queue had, since other workers may have taken them. */
 const ARRIVE_WITHIN_MS = 10;
+/** The same where the consumer is the only one, and the queue has said that it has the messages. */
+const ARRIVE_ALONE_WITHIN_MS = 250;
 /** A quorum queue deletes a message that comes back too often. A policy may set any limit, and workers cannot ask for it. */
 const MOST_RETURNS = 1;
 
@@ -41,10 +43,14 @@ export interface Taken {
   readonly waiting: number;
 }
 
+const nothing: Taken = { deliveries: [], waiting: 0 };
+
 export interface QueueTapOptions {
   readonly connection: LiveConnection;
   readonly queue: string;
   readonly resend: (message: AmqpPublication) => Promise<Fate>;
+  /** See `AmqpTransport`. A tap adds its queue when the server's refusal reveals it. */
+  readonly singleActiveQueues: Set<string>;
   readonly onClosed?: (() => void) | undefined;
 }
 
@@ -103,9 +109,10 @@ export class QueueTap {
     // While a consumer ends, it may still get a message, which is older than the next one in the queue.
     if (!this.hasWoken) await this.#listening;
     if (this.hasWoken) return { deliveries: this.#woken.splice(0, most), waiting };
+    if (this.#options.singleActiveQueues.has(this.queue)) return this.#takeIfActive(most).catch(nothingIfMissing);
     const count = Math.min(most, waiting);
     if (count < MANY) return this.#get();
-    const deliveries = await this.#takeMany(count);
+    const deliveries = await this.#takeMany(count, ARRIVE_WITHIN_MS);
     return { deliveries, waiting: deliveries.length < count ? 0 : waiting - count };
   }
 
@@ -160,16 +167,26 @@ export class QueueTap {
     try {
       const channel = await this.#channel.get();
       const message = await channel.get(this.queue);
-      if (message === false) return { deliveries: [], waiting: 0 };
+      if (message === false) return nothing;
       return { deliveries: [this.#received(channel, message)], waiting: message.fields.messageCount };
     } catch (error) {
-      if (isMissing(error)) return { deliveries: [], waiting: 0 };
-      throw error;
+      if (!isSingleActiveRefusal(error)) return nothingIfMissing(error);
+      this.#options.singleActiveQueues.add(this.queue);
+      return nothing;
     }
   }
 
+  /** For `x-single-active-consumer`: a quorum queue refuses `basic.get`, and a classic one lets it bypass the active consumer. */
+  async #takeIfActive(most: number): Promise<Taken> {
+    const { messageCount, consumerCount } = await (await this.#channel.get()).checkQueue(this.queue);
+    const expected = consumerCount > 0 ? 0 : Math.min(most, messageCount);
+    // Even if nothing is expected: only a consumer reveals that the account may not read the queue.
+    const deliveries = await this.#takeMany(Math.max(1, expected), expected > 0 ? ARRIVE_ALONE_WITHIN_MS : 0);
+    return { deliveries, waiting: expected > 0 && deliveries.length === expected ? messageCount - expected : 0 };
+  }
+
   /** Consumes until `count` messages are here, or until others seem to have taken them. */
-  async #takeMany(count: number): Promise<readonly AmqpDelivery[]> {
+  async #takeMany(count: number, withinMs: number): Promise<readonly AmqpDelivery[]> {
     const channel = await this.#channel.get();
     await this.#prefetch(channel, count);
     const full = Promise.withResolvers<undefined>();
@@ -177,7 +194,7 @@ export class QueueTap {
       if (message !== null) this.#woken.push(this.#received(channel, message));
       if (message === null || this.#woken.length >= count) full.resolve(undefined);
     });
-    const stopWaiting = processTimers.after(ARRIVE_WITHIN_MS, () => full.resolve(undefined));
+    const stopWaiting = processTimers.after(withinMs, () => full.resolve(undefined));
     await full.promise;
     stopWaiting();
     this.#listening = channel.cancel(consumerTag).then(
@@ -262,6 +279,11 @@ export class QueueTap {
     this.#woken = this.#woken.filter((delivery) => this.#origins.has(delivery));
     this.#options.onClosed?.();
   }
+}
+
+function nothingIfMissing(error: unknown): Taken {
+  if (isMissing(error)) return nothing;
+  throw error;
 }
 
 function answer({ channel, message }: Origin, how: 'ack' | 'nack'): void {

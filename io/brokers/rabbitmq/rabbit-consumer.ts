@@ -7,6 +7,7 @@ import type { SurvivorEnd } from '../key-lines/key-lines.ts';
 import { endsWithResult } from '../message-text.ts';
 import { openRedisConsumer, type RedisConsumer, type RedisConsumerOptions } from '../redis/redis-consumer.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
+import { ActiveQueues } from './active-queues.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
 import { mayBeCopy, overSeconds } from './held-messages/message-books.ts';
 import { TakenMessages, type Taken } from './held-messages/taken-messages.ts';
@@ -74,6 +75,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   readonly #control: RabbitControl;
   readonly #taken: TakenMessages;
   readonly #parking: WorkerParking;
+  readonly #active: ActiveQueues;
   readonly #waiting = new WaitingCopies<Taken>((message) => this.#leave([message]));
   readonly #acknowledgeAfterMs: number;
   /** Messages that were returned and taken again, until Redis has said which of them are copies. */
@@ -95,6 +97,12 @@ class ConsumerOnRabbit implements RabbitConsumer {
     this.#transport = options.transport;
     this.#feed = taken.feed;
     this.#parking = new WorkerParking({ ...options, feed: taken.feed, parker: returned.incarnation });
+    const onChange = (queues: readonly string[]): void => {
+      this.#parking.takeFrom(queues);
+      // This also ends `awaitWork`, so that the worker waits for the right queues from now on.
+      returned.takeFrom(queues);
+    };
+    this.#active = new ActiveQueues({ ...options, incarnation: returned.incarnation, onChange });
     this.#control = new RabbitControl(options);
     this.#acknowledgeAfterMs = options.acknowledgeAfterMs ?? ACKNOWLEDGE_AFTER_MS;
     this.#acknowledgeOld();
@@ -111,6 +119,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   async claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
     const late = await this.#confirm(true);
     if (late.length > 0) return late;
+    if (this.#active.isStale) await this.#active.poll();
     if (this.#unchecked.length === 0) this.#unchecked = await this.#claimReturned(most, atWork);
     const returned = await this.#withoutCopies(this.#unchecked);
     this.#unchecked = [];
@@ -153,9 +162,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
   takeFrom(queues: readonly string[]): void {
     // A task that is sent to a queue that does not exist is lost. Celery makes the queue at this moment, too.
     for (const queue of queues) this.#transport.prepare({ queue }).catch(() => undefined);
-    this.#parking.takeFrom(queues);
-    // This also ends `awaitWork`, so that the worker waits for the right queues from now on.
-    this.#returned.takeFrom(queues);
+    this.#active.takeFrom(queues);
   }
 
   async awaitWork(signal: AbortSignal): Promise<void> {
@@ -195,6 +202,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     // What was returned through Redis must not come from RabbitMQ as well.
     await this.findLost([...this.#taken.byTag.keys()]).catch(() => undefined);
     await Promise.all([this.#taken.close(), this.#parking.close(), this.#control.close()]);
+    await this.#active.close();
   }
 
   async #claimReturned(most: number, atWork: number): Promise<readonly Delivery[]> {
@@ -203,6 +211,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     if (isQuiet) return [];
     this.#quietUntilMs = 0;
     const returned = await this.#returned.claim(most, atWork);
+    this.#active.isRetired = this.isResting && atWork === 0;
     if (!this.isResting) this.#parking.follow(this.#returned.parking);
     if (returned.length === 0 && this.#returned.isDrained === true && !this.isResting)
       this.#quietUntilMs = processTimers.nowMs() + TRUST_QUIET_MS;
@@ -252,7 +261,10 @@ class ConsumerOnRabbit implements RabbitConsumer {
       if (awaited.length > 0) return awaited;
     }
     const left = [...this.#returned.left].map(([queue, { count }]) => [queue, count] as const);
-    const deliveries = await this.#feed.take(room, new Map(left), this.#returned.weights);
+    const deliveries = await this.#feed.take(room, new Map(left), this.#returned.weights).catch((error: unknown) => {
+      this.#active.standDown();
+      throw error;
+    });
     this.#unconfirmed = deliveries.map((delivery) => this.#tagged(delivery));
     return this.#confirm();
   }

@@ -191,7 +191,7 @@ spec:
                       format: int64
                       nullable: true
                     x-single-active-consumer:
-                      description: If true, only one worker at a time gets messages.
+                      description: If true, only one worker at a time gets messages. With perKey or unique, that does not hold among Celery workers.
                       type: boolean
                       nullable: true
                     x-queue-type:
