@@ -116,9 +116,6 @@ send('hangs', 'hung', time_limit=0.2)
     const { dead, rules } = await lab.depths();
     expect([[...dead], [...rules]]).toEqual([[[queue, 3]], [[queue, { text: '', nextInMs: 0, keptFailures: 10 }]]]);
 
-    await lab.python(`app.send_task('renamed', task_id='unknown', queue='${other}', countdown=0.2)`);
-    await expect.poll(async () => (await lab.depths()).dead.get(other), patient).toBe(1);
-
     await lab.mend();
     await lab.sendAgain('first');
     await expect.poll(() => lab.resultOf('second'), patient).toMatchObject({ result: 'ADA AFTER 0 RETRIES' });
@@ -127,7 +124,9 @@ send('hangs', 'hung', time_limit=0.2)
     await lab.sendAgain('rejected');
     await expect.poll(kept, patient).toEqual(['rejected 2']);
 
-    await lab.python(`app.send_task('misspelt', task_id='unknown', queue='${queue}')`);
+    await lab.python(`app.send_task('misspelt', task_id='unknown', queue='${queue}')
+app.send_task('renamed', task_id='renamed', queue='${other}', countdown=0.2)`);
     await expect.poll(kept, patient).toEqual(['unknown 1']);
+    await expect.poll(async () => (await lab.depths()).dead.get(other), patient).toBe(1);
   },
 );

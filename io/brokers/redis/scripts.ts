@@ -28,7 +28,7 @@ return #ARGV / 3
  * KEYS: unacked, unacked_index, the kept failures. ARGV: the broker's database, the results' database (empty: stored
  * elsewhere), seconds to live, then four counts, followed by their lists:
  *   messages (list, bell, text)   results (all keys, then all texts)   dead letters (list, text, queue)   tags to release
- * Only the letter of a failed task names its queue, which says whether it is kept.
+ * The queue of a letter follows `?` if only a queue that keeps failures keeps the letter, and otherwise `!`.
  */
 export const settleScript = `${ringLua}${storeFunction}
 local publications, results, dead, tags = tonumber(ARGV[4]), tonumber(ARGV[5]), tonumber(ARGV[6]), tonumber(ARGV[7])
@@ -49,7 +49,8 @@ local function forAll(first, count, command, key)
 end
 local kept = {}
 for i = firstDead, firstDead + dead * 3 - 1, 3 do
-  kept[i] = ARGV[i + 2] == '' and ${DEAD_LETTERS} or tonumber(redis.call('HGET', KEYS[3], ARGV[i + 2]) or '0')
+  local default = string.sub(ARGV[i + 2], 1, 1) == '!' and ${DEAD_LETTERS} or 0
+  kept[i] = tonumber(redis.call('HGET', KEYS[3], string.sub(ARGV[i + 2], 2)) or default)
   if kept[i] > 0 then redis.call('LLEN', ARGV[i]) end
 end
 if results > 0 then

@@ -42,7 +42,7 @@ export function settlementArguments(
   for (const { id } of results) args.push(keyPrefix + id);
   for (const { text } of results) args.push(text);
   for (const each of dead)
-    args.push(keys.dead(each.queue), deadText(each), each.needsKeepFailed === true ? each.queue : '');
+    args.push(keys.dead(each.queue), deadText(each), (each.needsKeepFailed === true ? '?' : '!') + each.queue);
   args.push(...tags);
   return args;
 }
