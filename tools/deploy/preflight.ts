@@ -129,8 +129,10 @@ async function loadedArchitecture(client: Cluster['client'], { architectures }: 
   const ofNodes = await architecturesOfNodes(client);
   const [only, ...others] = architectures ?? ofNodes;
   if (only !== undefined && others.length === 0 && ofNodes.includes(only)) return only;
-  const way = architectures === undefined ? 'name a registry' : 'leave out --architectures, or name a registry';
-  throw new Error(`loaded images have one architecture, and the nodes are ${ofNodes.join(' and ')}; ${way}`);
+  const way = architectures === undefined ? 'choose one with --architectures' : 'leave out --architectures';
+  throw new Error(
+    `loaded images have one architecture, and the nodes are ${ofNodes.join(' and ')}; ${way}, or name a registry`,
+  );
 }
 
 /** Without a cluster, the values can still be checked. */

@@ -171,7 +171,7 @@ test(
 
 test('a release from a registry moves to loaded images', patience, async () => {
   vi.stubEnv('ARPEGGIO_LOAD_IMAGE', 'true {archive}');
-  await deployAs(4, 5, []);
+  await deployAs(4, 5, ['--architectures=amd64']);
   const operator = await run(
     'kubectl get deployment -n arpeggio-system -l app.kubernetes.io/component=operator -o yaml',
   );
