@@ -6,6 +6,7 @@ import { startRegistry, type Registry } from '../support/registry.ts';
 import { testBrokenReleases } from './broken-releases.ts';
 import { testCeleryApp, testCeleryAppAtRest, testCeleryPage } from './celery-app.ts';
 import { testCeleryPoolFields } from './celery-pool-fields.ts';
+import { testDeduplication } from './deduplication.ts';
 import { EffectsLab } from './effects-lab.ts';
 import { testExamples } from './examples.ts';
 import { testFairness } from './fairness.ts';
@@ -114,6 +115,7 @@ withArpeggio('on both nodes', () => {
   });
   lane('releases that cannot start', () => testBrokenReleases(labOf('releases')));
   lane('from an image to pools', () => testInit(new EffectsLab(() => stage, 'django')));
+  lane('deduplication', () => testDeduplication(tidyLabOf('unique')));
   lane('the manual', () => testCeleryPage(celeryApp));
 });
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { current, task } from 'arpeggio';
 
 /** Which list of Redis the effects of a run go to, and what this one is called. */
 type Mark = { readonly run: string; readonly step: string; readonly holdMs?: number };
@@ -32,7 +33,7 @@ export async function mark_after_death(...args: unknown[]): Promise<string> {
 export async function mark_when_open(...args: unknown[]): Promise<string> {
   const { run, step } = markOf(args);
   await push(`${run}:began`, step);
-  while ((await ask(['LLEN', listOf(`${run}:open`)])) === 0) await sleep(100);
+  await untilOpen(run);
   await push(run, step);
   return step;
 }
@@ -95,6 +96,31 @@ export async function join_marks(steps: string[], ...args: unknown[]): Promise<s
   const { run, step } = markOf(args);
   await push(run, step);
   return steps.join(' ');
+}
+
+const gates = new Map<string, Promise<void>>();
+
+async function untilOpen(run: string): Promise<void> {
+  while ((await ask(['LLEN', listOf(`${run}:open`)])) === 0) await sleep(100);
+}
+
+/** For `test/support/deduplication-table`: records the execution, waits until the test lets it end, and ends that way. */
+async function endAs(_cell: string, ending: string, { run }: Mark): Promise<string> {
+  const { id, retries } = current().request;
+  const gate = ending === 'lost' ? `${run}:lost` : run;
+  await push(run, id);
+  if (!gates.has(gate)) gates.set(gate, untilOpen(gate));
+  await gates.get(gate);
+  if (ending === 'failure') throw new Error(id);
+  return ending === 'retry' && retries === 0 ? current().retry({ countdown: 1 }) : id;
+}
+
+// All calls of the table wait at once, which would take a hundred threads.
+export const keep_first = task({ inline: true }, endAs);
+export const keep_last = task({ inline: true }, endAs);
+
+export function echo(value: unknown): unknown {
+  return value;
 }
 
 /** Named arguments come as the last one; before them whatever the step before returned. */
