@@ -35,14 +35,14 @@ async function lab(rules: Rules) {
   return {
     queue,
     /** `b=a` is the call b with the outcome of a. */
-    async take(release: Release): Promise<string> {
+    take: async (release: Release): Promise<string> => {
       queue.nowMs += 1_000;
       const taken = await queue.take(`${release}.1`, 9, scripts[release]);
       held.push(...taken.map((each) => [each, release] as const));
       const names = taken.map(headersOf).map((each) => [each['id'], each[mergedHeader]].filter(Boolean).join('='));
       return names.join(' ');
     },
-    async finishAll(): Promise<void> {
+    finishAll: async (): Promise<void> => {
       for (const [taken, release] of held.splice(0)) {
         const { id = '', [uniqueHeader]: header } = headersOf(taken);
         if (header !== undefined) await queue.report({ header, id, outcome: id }, scripts[release]);
