@@ -79,8 +79,9 @@ describe('application headers', () => {
     expect(await drain()).toEqual(['one', 'two=one other']);
   });
 
-  test('a header that always differs is named, until a call is merged', async () => {
-    const { send, tend } = await lab({ unique: [{ task: 'work' }] });
+  const ordered = { perKey: { key: 'task', maxInFlight: 1, strictOrder: true } };
+  test.each([{}, ordered])('a header that always differs is named until a call is merged, beside %j', async (rules) => {
+    const { send, tend } = await lab({ ...rules, unique: [{ task: 'work' }] });
     await send([1, 2, 3, 4].map((sent) => withHeaders(`m${sent}`, { app: 'shop', sent })));
     expect((await tend()).separatedByHeader).toEqual({ work: { header: 'sent', calls: 3 } });
     await send([withHeaders('again', { app: 'shop', sent: 2 })]);

@@ -52,6 +52,8 @@ local function findInStrictOrder(message, key, names, headers)
   if isBack then return owner, ownerGroup end
   local fields = {headers = headers, family = family, isOrdered = true}
   if not names then return redis.sha1hex(family .. digits(nextNumber())), nil, fields end
+  fields.sharedName = names[1]
+  if ownerGroup and ownerGroup.sharedName == names[1] then fields.separatedBy = differingHeader(ownerGroup.headers, headers) end
   for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
   local name, group = firstNameInUse(names)
   return name, group, fields
@@ -74,7 +76,7 @@ local function newGroup(key, fields, task)
     settleGroup(fields.family, first)
   end
   noteSeparated(task, fields.separatedBy)
-  return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered}
+  return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered, sharedName = fields.sharedName}
 end
 
 -- Adds to a `LinesReading` what shows that a rule does not do what its author meant.

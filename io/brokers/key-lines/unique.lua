@@ -5,6 +5,7 @@
 --     key, keepsLast, includesScheduled
 --     headers        the application headers that all its calls have (`application-headers.lua`)
 --     family         its family, unless that has the group's own name. It `isOrdered` under `strictOrder` (`families.lua`)
+--     sharedName     under `strictOrder`: the name that its calls would have without their headers
 --     waiting        the survivor that has not begun: its `mark`, its `score` in the line, `since` and `dueAt`, `isLined`,
 --                    and `merged`, the number of its set. It has an `eta` if that is what it waits for
 --     running        the survivor that has begun: its `id`, `retries` and `merged`, and where it is. That is `book` and
