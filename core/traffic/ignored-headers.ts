@@ -4,9 +4,10 @@
  */
 
 /** Celery's message protocol, and the fields of its request that applications copy into the headers of other tasks. */
-const celery = `lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr
+export const protocolHeaders: readonly string[] =
+  `lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr
   origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain
-  callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit`;
+  callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit`.split(/\s+/);
 
 const rabbitMq = 'x-death x-first-death-* x-last-death-* x-delivery-count x-acquired-count x-delay';
 
@@ -16,7 +17,7 @@ const tracing = `traceparent tracestate baggage b3 x-b3-* sentry-* x-datadog-* u
 const requestIds = `request-id x-request-id correlation-id x-correlation-id celery-parent-id __django_structlog__`;
 
 /** Case does not matter, `-` equals `_`, and a final `*` matches any ending. */
-export const ignoredHeaders: readonly string[] = [celery, 'arpeggio_* x-arpeggio-*', rabbitMq, tracing, requestIds]
+export const ignoredHeaders: readonly string[] = ['arpeggio_* x-arpeggio-*', rabbitMq, tracing, requestIds]
   .join(' ')
   .split(/\s+/)
   .map((name) => name.replaceAll('-', '_'));

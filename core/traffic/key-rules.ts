@@ -23,8 +23,6 @@ export interface KeyRules {
   readonly key?: KeyPath;
   /** Tried in order when a message has no value at `key`. */
   readonly fallbackKeys?: readonly KeyPath[];
-  /** Tried after `fallbackKeys`, for the messages of one task. */
-  readonly fallbackKeysByTask?: Readonly<Record<string, readonly KeyPath[]>>;
   /** The next task of a key starts only after the last retry of the one before it. Needs `maxInFlight: 1`. */
   readonly strictOrder?: true;
   /** For each key. */
@@ -38,7 +36,7 @@ export interface KeyRules {
 
 /** Whether workers of 0.4.0 would break these rules. To them such a queue looks paused. */
 export function needsCurrentWorkers(rules: KeyRules): boolean {
-  const fields = [rules.fallbackKeys, rules.fallbackKeysByTask, rules.strictOrder];
+  const fields = [rules.fallbackKeys, rules.strictOrder];
   const uniqueFields = Object.values(rules.unique).flatMap((rule) => [rule.fallbackKeys, rule.includeScheduled]);
   return [...fields, ...uniqueFields].some((field) => field !== undefined);
 }
@@ -58,17 +56,8 @@ export function parseKeyPath(text: string): KeyPath {
  * all waiting messages are sorted anew.
  */
 export function keyRulesText(rules: KeyRules): string {
-  const {
-    maxInFlight = 0,
-    everyMs = 0,
-    parkedBytes,
-    key,
-    unique,
-    fallbackKeys,
-    fallbackKeysByTask,
-    strictOrder,
-  } = rules;
-  const sorting = JSON.stringify({ key, unique, fallbackKeys, fallbackKeysByTask, strictOrder });
+  const { maxInFlight = 0, everyMs = 0, parkedBytes, key, unique, fallbackKeys, strictOrder } = rules;
+  const sorting = JSON.stringify({ key, unique, fallbackKeys, strictOrder });
   return [maxInFlight, Math.round(everyMs * 1_000), parkedBytes, sorting].join(' ');
 }
 

@@ -151,15 +151,12 @@ local function valueAt(message, path, isExact)
   if value ~= cjson.null then return value end
 end
 local function firstValueOf(message, rule)
-  local ofTask = rule.fallbackKeysByTask and rule.fallbackKeysByTask[message.task or false]
-  if not (rule.fallbackKeys or ofTask) then return valueAt(message, rule.key) end
+  if not rule.fallbackKeys then return valueAt(message, rule.key) end
   local isReadable = true
-  for _, paths in ipairs({{rule.key}, rule.fallbackKeys or {}, ofTask or {}}) do
-    for _, path in ipairs(paths) do
-      local isRead, value = pcall(valueAt, message, path)
-      if isRead and value ~= nil then return value end
-      isReadable = isReadable and isRead
-    end
+  for _, path in ipairs({rule.key, unpack(rule.fallbackKeys)}) do
+    local isRead, value = pcall(valueAt, message, path)
+    if isRead and value ~= nil then return value end
+    isReadable = isReadable and isRead
   end
   assert(isReadable)
 end
@@ -277,22 +274,27 @@ local function callNamesOf(message, key, rule)
   return names
 end
 lines.otherSpellingOf, lines.plainKeyOf = otherSpellingOf, plainKeyOf
+local function isProtocolHeader(name)
+  return string.find(' lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit ', ' ' .. name .. ' ', 1, true) ~= nil and not string.find(name, ' ', 1, true)
+end
 local function isIgnoredHeader(name, rule)
-  if string.find(' lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit arpeggio_* x_arpeggio_* x_death x_first_death_* x_last_death_* x_delivery_count x_acquired_count x_delay traceparent tracestate baggage b3 x_b3_* sentry_* x_datadog_* uber_trace_id ot_tracer_* x_amzn_trace_id x_cloud_trace_context newrelic x_newrelic_* elasticapm elastic_apm_traceparent x_instana_* x_dynatrace sw8* request_id x_request_id correlation_id x_correlation_id celery_parent_id __django_structlog__ ', ' ' .. name .. ' ', 1, true) and not string.find(name, ' ', 1, true) then return true end
   local function folded(text) return (string.gsub(string.lower(text), '%-', '_')) end
   name = folded(name)
-  for pattern in string.gmatch('lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit arpeggio_* x_arpeggio_* x_death x_first_death_* x_last_death_* x_delivery_count x_acquired_count x_delay traceparent tracestate baggage b3 x_b3_* sentry_* x_datadog_* uber_trace_id ot_tracer_* x_amzn_trace_id x_cloud_trace_context newrelic x_newrelic_* elasticapm elastic_apm_traceparent x_instana_* x_dynatrace sw8* request_id x_request_id correlation_id x_correlation_id celery_parent_id __django_structlog__ ' .. folded(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
+  for pattern in string.gmatch('arpeggio_* x_arpeggio_* x_death x_first_death_* x_last_death_* x_delivery_count x_acquired_count x_delay traceparent tracestate baggage b3 x_b3_* sentry_* x_datadog_* uber_trace_id ot_tracer_* x_amzn_trace_id x_cloud_trace_context newrelic x_newrelic_* elasticapm elastic_apm_traceparent x_instana_* x_dynatrace sw8* request_id x_request_id correlation_id x_correlation_id celery_parent_id __django_structlog__ ' .. folded(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
     local isPrefix = string.byte(pattern, -1) == 42
     if pattern == (isPrefix and string.sub(name, 1, #pattern - 1) .. '*' or name) then return true end
   end
   return false
 end
-local function collectHeaders(headers, rule, found)
+local function collectHeaders(headers, rule, found, isNested)
+  local isIgnored = isNested and {} or rule.isIgnored
   for name, value in pairs(headers) do
-    if rule.isIgnored[name] == nil then rule.isIgnored[name] = isIgnoredHeader(tostring(name), rule) end
+    if isIgnored[name] == nil then
+      isIgnored[name] = not isNested and isProtocolHeader(tostring(name)) or isIgnoredHeader(tostring(name), rule)
+    end
     if (name == 'stamps' or name == 'headers') and type(value) == 'table' then
-      if not rule.isIgnored[name] then collectHeaders(value, rule, found) end
-    elseif value ~= cjson.null and not rule.isIgnored[name] then
+      if not isIgnored[name] and next(value) then collectHeaders(value, rule, found, true) end
+    elseif value ~= cjson.null and not isIgnored[name] then
       found.isDoubtful = found.isDoubtful or isDoubtful(value)
       found[#found + 1] = redis.sha1hex(canonical(value)) .. cjson.encode(tostring(name))
     end
@@ -506,7 +508,7 @@ local function familyOf(name, group) return group.family or hasFamily(name) and 
 local function scoreInFamily(group)
   local waiting, survivor = group.waiting, group.running
   if survivor then return group.isOrdered and survivor.isReplaced and '+inf' or OWNER end
-  return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and waiting.score or '+inf')
+  return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and not waiting.isAside and waiting.score or '+inf')
 end
 local function settleGroup(name, group)
   local waiting, at = group.waiting, group.running and group.running.awayUntil
@@ -564,6 +566,7 @@ end
 local function isSurvivorBack(group, message)
   local survivor = group and group.running
   if not survivor or survivor.id ~= message.id or survivor.mark then return false end
+  if survivor.isReplaced then return message.isRetry or lines.isPartOfReplacement(group, message) end
   return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
 end
 local function noteWhere(name, group, where)
@@ -585,7 +588,7 @@ local function admitCall(group, entry, unique, message)
   else
     if waiting.isLined then leaveLine(group.key, waiting.mark) end
     merge(waiting, group.keepsLast and waiting.mark or entry.mark)
-    waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
+    waiting.mark, waiting.isLined, waiting.isAside = group.keepsLast and entry.mark or waiting.mark, nil, nil
     waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
   end
   local dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))
@@ -712,8 +715,7 @@ end
 local function continues(group, message)
   local survivor = group and group.running
   if not survivor then return false end
-  if survivor.id == message.id then return message.isRetry or survivor.isReplaced end
-  return survivor.isReplaced and lines.isPartOfReplacement and lines.isPartOfReplacement(group, message)
+  return survivor.id == message.id and message.isRetry or lines.isPartOfReplacement(group, message)
 end
 local function firstNameInUse(names)
   for _, name in ipairs(names) do
@@ -738,12 +740,14 @@ local function findInStrictOrder(message, key, names, headers)
   local family = redis.sha1hex('order' .. plainKeyOf(key))
   local owner = headOf(family)
   local ownerGroup = groupOf(owner)
-  local isBack = isSurvivorBack(ownerGroup, message) or continues(ownerGroup, message)
-  if isBack then return owner, ownerGroup end
+  if continues(ownerGroup, message) and not ownerGroup.running.isReplaced then return owner, ownerGroup end
   local fields = {headers = headers, family = family, isOrdered = true}
   if not names then return redis.sha1hex(family .. digits(nextNumber())), nil, fields end
+  fields.sharedName = names[1]
+  if ownerGroup and ownerGroup.sharedName == names[1] then fields.separatedBy = differingHeader(ownerGroup.headers, headers) end
   for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
   local name, group = firstNameInUse(names)
+  if group and group.headers ~= headers then name, group = firstNameInUse({redis.sha1hex(name)}) end
   return name, group, fields
 end
 local function findGroup(message, key, names, rule, isOrdered)
@@ -759,7 +763,7 @@ local function newGroup(key, fields, task)
     settleGroup(fields.family, first)
   end
   noteSeparated(task, fields.separatedBy)
-  return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered}
+  return {key = key, headers = fields.headers, family = fields.family, isOrdered = fields.isOrdered, sharedName = fields.sharedName}
 end
 function lines.addRuleCounts(reading)
   reading.keyed, reading.missingKey = state.keyed > 0 and state.keyed or nil, state.missingKey > 0 and state.missingKey or nil
@@ -889,8 +893,18 @@ end
 local function isAwaited(name, group)
   return call('EXISTS', setOf(group.waiting)) == 1 or not group.isOrdered and familyOf(name, group)
 end
+local function setAsideInFamily(entry, isAside)
+  local group = groupOf(entry.call)
+  local waiting = group and group.isOrdered and group.waiting
+  if not (waiting and waiting.mark == entry.mark) or isAside and isAwaited(entry.call, group) then return false end
+  if waiting.isLined then leaveLine(entry.key, entry.mark) end
+  waiting.isLined, waiting.isAside = nil, isAside or nil
+  settleGroup(entry.call, group)
+  unseatIfEmpty(entry.key)
+  return true
+end
 function lines.setAside(mark, forMs)
-  if not call('ZSCORE', aside, mark) then
+  if not call('ZSCORE', aside, mark) and not setAsideInFamily(entryOf(mark), true) then
     local entry = entryOf(mark)
     local score, group = placeOf(entry)
     if not (score and call('ZSCORE', lineOf(entry.key), mark)) or group and isAwaited(entry.call, group) then return end
@@ -901,7 +915,7 @@ function lines.setAside(mark, forMs)
 end
 function lines.putBack(mark)
   local entry = call('ZREM', aside, mark) == 1 and entryOf(mark)
-  local score = entry and placeOf(entry)
+  local score = entry and not setAsideInFamily(entry, false) and placeOf(entry)
   if score then lineUp(entry.key, mark, score) end
 end
 function lines.putBackDue(mostMarks)
@@ -984,6 +998,11 @@ local function isScheduled(message, list)
   schedule.put(queue, list, cjson.encode(message.id) .. '\n' .. cjson.encode(copy), eta - schedule.now, message.text)
   return true
 end
+local function isRevokedAndEarly(message)
+  if (etaOf(message.headers) or 0) <= now then return false end
+  schedule = schedule or openSchedule()
+  return schedule.isRevoked(message.id)
+end
 function lines.admit(text, from)
   sorting = sorting or cjson.decode(sortingText)
   local message = readMessage(text)
@@ -996,6 +1015,7 @@ function lines.admit(text, from)
   if not isSurvivor and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
   key = group and group.key or spellingInUse(key)
   local waitsHere = names and name and unique.includeScheduled and not (isSurvivor or message.isRetry)
+  if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
   if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
     return false

@@ -14,7 +14,7 @@ import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
 import { markLength } from '#core/queue-contents/content-name.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
-import { ignoredHeaders } from '#core/traffic/ignored-headers.ts';
+import { ignoredHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
 import {
   BELL_BYTES,
@@ -83,6 +83,7 @@ const keys = new BrokerKeys('');
 
 /** A script may use these names: their values are put in. */
 const constants: Readonly<Record<string, number | string>> = {
+  PROTOCOL_HEADERS: protocolHeaders.join(' '),
   IGNORED_HEADERS: ignoredHeaders.join(' '),
   ...{ BELL_BYTES, CATCH_UP_MS, HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, MARK_LENGTH: markLength },
   ...{ FETCHED_BYTES: limits.fetchedBytes, DROPS_KEY: keys.drops, KEY_HEADER: keyHeader },

@@ -1,6 +1,9 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { replacedCallsHeader } from '#core/celery/running-survivor.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
+import { endUniqueLua } from '#io/brokers/lua-scripts.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
 
@@ -44,6 +47,7 @@ describe('application headers', () => {
   test.each([
     [{ tenant: 'a' }, {}],
     [{ stamps: { tenant: 'a' } }, { stamps: { tenant: 'b' } }],
+    [{ stamps: { group: 'a' } }, { stamps: { group: 'b' } }],
     [{ headers: { tenant: 'a' } }, { headers: { tenant: 'b' } }],
     [{ tenant: [] }, { tenant: {} }],
     [{ 'task id': 1 }, { 'task id': 2 }],
@@ -77,6 +81,16 @@ describe('application headers', () => {
     await send([withHeaders('one', { sent: 3, retries: 1 })]);
     await release(first);
     expect(await drain()).toEqual(['one', 'two=one other']);
+  });
+
+  test('a call with the id of a replaced survivor is a new call', async () => {
+    const { send, claim, release, client } = await lab({ unique: [{ task: 'work' }] });
+    await send([withHeaders('export', { tenant: 'north' })]);
+    const first = await claim();
+    await client.eval(endUniqueLua, 0, '', headerOf(first[0], uniqueHeader), 'export', 'Replaced');
+    await release(first);
+    await send(['south', 'north'].map((tenant) => withHeaders('export', { tenant })));
+    expect(await claim()).toEqual([]);
   });
 
   const ordered = { perKey: { key: 'task', maxInFlight: 1, strictOrder: true } };
@@ -135,6 +149,17 @@ describe('includeScheduled', () => {
     await finish(first);
     await send([withHeaders('start2', {}), withHeaders('start3', {})]);
     expect([await drain(), await tend()]).toMatchObject([[], { parked: 3, merged: 2, startable: 0 }]);
+  });
+
+  test('a call that was revoked before it was sorted makes no equal call wait for its eta', async () => {
+    const { send, claim, client } = await lab({ unique: [rule] });
+    await client.zadd(new BrokerKeys('').revoked, Date.now(), 'revoked');
+    await send([withHeaders('revoked', { eta: inMs(HOUR_MS) }), withHeaders('next', {})]);
+    const taken = await claim();
+    expect(taken.map((each) => [idsOf([each]), each.isWithdrawn === true].join())).toEqual([
+      'revoked,true',
+      'next,false',
+    ]);
   });
 
   test('without it, a call with a countdown goes to the schedule', async () => {
@@ -233,6 +258,31 @@ describe('strictOrder', () => {
     await send([ofTenant('a1', { retries: 1 })]);
     await release(first);
     expect(await drain()).toEqual(order);
+  });
+
+  test('the steps of a suspended Workflow wait, and other tasks of their key pass them', async () => {
+    const { send, tend, lines, drain } = await lab({ perKey: { ...perKey, strictOrder: true } });
+    await send(['a1', 'a2', 'a3', 'a4'].map((id) => ofTenant(id)));
+    await tend();
+    await lines.setAside('jobs', ['a1', 'a2', 'a4'], HOUR_MS);
+    expect(await drain()).toEqual(['a3']);
+    await lines.setAside('jobs', ['a1', 'a2', 'a4'], 0);
+    expect(await drain()).toEqual(['a1', 'a2', 'a4']);
+  });
+
+  test('no task overtakes the retry of a replacement', async () => {
+    const { send, claim, release, drain, client } = await lab({ perKey: { ...perKey, strictOrder: true } });
+    await send([ofTenant('a1')]);
+    const first = await claim();
+    const header = headerOf(first[0], uniqueHeader);
+    await client.eval(endUniqueLua, 0, '', header, 'a1', 'Replaced');
+    const replacement = { [replacedCallsHeader]: JSON.stringify([[header, 'a1']]) };
+    await send([ofTenant('a1', replacement)]);
+    await release(first);
+    const second = await claim();
+    await send([ofTenant('a1', { ...replacement, retries: 1, eta: inMs(HOUR_MS) }), ofTenant('a2')]);
+    await release(second);
+    expect([idsOf(second), await drain()]).toEqual(['a1', []]);
   });
 
   test('a key waits for the countdown of a retry, and other keys do not', async () => {

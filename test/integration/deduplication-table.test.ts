@@ -7,7 +7,7 @@ import type { RunningOperator } from '#operator/operator.ts';
 import { readObject } from '../support/conditions.ts';
 import { runTable, TABLE_SLOTS, tableRules, tableTasks } from '../support/deduplication-table/table.ts';
 import { startLaunched } from '../support/launched-celery.ts';
-import { openTestNamespace } from '../support/namespace.ts';
+import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
@@ -20,10 +20,13 @@ const [server, rabbit] = [redisOfFile(), rabbitOfFile()];
 const connection = mkdtempSync(join(tmpdir(), 'arpeggio-table-'));
 let cluster: BorrowedCluster;
 let operator: RunningOperator;
+let space: TestNamespace;
 
 beforeAll(async () => {
   cluster = await borrowCluster();
   operator = await startTestOperator(cluster.chart);
+  space = await openTestNamespace(cluster.api, 'table', server.url(), { broker: rabbit.url });
+  writeFileSync(join(connection, 'broker'), rabbit.url);
   writeFileSync(join(connection, 'results'), server.url());
   writeFileSync(join(connection, 'keyPrefix'), '');
 });
@@ -52,7 +55,6 @@ test.for(['Celery', 'TypeScript'] as const)(
   { timeout: 600_000 },
   async (runtime, { expect, onTestFinished }) => {
     const [queue, urls] = [runtime.toLowerCase(), { broker: rabbit.url, results: server.url() }];
-    const space = await openTestNamespace(cluster.api, `table-${queue}`, server.url(), urls);
     await space.create('TaskQueue', queue, tableRules);
     await space.create('WorkerPool', queue, { queues: [queue], image: 'none', replicas: 0 });
     const status = async () => (await readObject(cluster.api, 'TaskQueue', space.name, queue)).status;

@@ -1,8 +1,11 @@
 -- The part of `open-lines.lua` that compares the application's own headers. Multi-tenant apps carry the tenant in one,
 -- so calls whose headers differ must not share an outcome. `core/traffic/ignored-headers.ts` lists those that do not count.
 
+local function isProtocolHeader(name)
+  return string.find(' PROTOCOL_HEADERS ', ' ' .. name .. ' ', 1, true) ~= nil and not string.find(name, ' ', 1, true)
+end
+
 local function isIgnoredHeader(name, rule)
-  if string.find(' IGNORED_HEADERS ', ' ' .. name .. ' ', 1, true) and not string.find(name, ' ', 1, true) then return true end
   local function folded(text) return (string.gsub(string.lower(text), '%-', '_')) end
   name = folded(name)
   for pattern in string.gmatch('IGNORED_HEADERS ' .. folded(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
@@ -12,13 +15,17 @@ local function isIgnoredHeader(name, rule)
   return false
 end
 
--- Celery keeps an app's stamps in the header `stamps`, and some libraries repeat their headers in `headers`.
-local function collectHeaders(headers, rule, found)
+-- Celery keeps an app's stamps in the header `stamps`, and some libraries repeat their headers in `headers`. In those, a name
+-- such as `group` is the application's.
+local function collectHeaders(headers, rule, found, isNested)
+  local isIgnored = isNested and {} or rule.isIgnored
   for name, value in pairs(headers) do
-    if rule.isIgnored[name] == nil then rule.isIgnored[name] = isIgnoredHeader(tostring(name), rule) end
+    if isIgnored[name] == nil then
+      isIgnored[name] = not isNested and isProtocolHeader(tostring(name)) or isIgnoredHeader(tostring(name), rule)
+    end
     if (name == 'stamps' or name == 'headers') and type(value) == 'table' then
-      if not rule.isIgnored[name] then collectHeaders(value, rule, found) end
-    elseif value ~= cjson.null and not rule.isIgnored[name] then
+      if not isIgnored[name] and next(value) then collectHeaders(value, rule, found, true) end
+    elseif value ~= cjson.null and not isIgnored[name] then
       found.isDoubtful = found.isDoubtful or isDoubtful(value)
       found[#found + 1] = redis.sha1hex(canonical(value)) .. cjson.encode(tostring(name))
     end

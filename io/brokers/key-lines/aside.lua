@@ -18,9 +18,21 @@ local function isAwaited(name, group)
   return call('EXISTS', setOf(group.waiting)) == 1 or not group.isOrdered and familyOf(name, group)
 end
 
+-- Under `strictOrder` a message waits in its family instead of a line. Returns whether this one does.
+local function setAsideInFamily(entry, isAside)
+  local group = groupOf(entry.call)
+  local waiting = group and group.isOrdered and group.waiting
+  if not (waiting and waiting.mark == entry.mark) or isAside and isAwaited(entry.call, group) then return false end
+  if waiting.isLined then leaveLine(entry.key, entry.mark) end
+  waiting.isLined, waiting.isAside = nil, isAside or nil
+  settleGroup(entry.call, group)
+  unseatIfEmpty(entry.key)
+  return true
+end
+
 -- A survivor for which others wait stays in its line, and an equal call that comes later puts it back there.
 function lines.setAside(mark, forMs)
-  if not call('ZSCORE', aside, mark) then
+  if not call('ZSCORE', aside, mark) and not setAsideInFamily(entryOf(mark), true) then
     local entry = entryOf(mark)
     local score, group = placeOf(entry)
     if not (score and call('ZSCORE', lineOf(entry.key), mark)) or group and isAwaited(entry.call, group) then return end
@@ -32,7 +44,7 @@ end
 
 function lines.putBack(mark)
   local entry = call('ZREM', aside, mark) == 1 and entryOf(mark)
-  local score = entry and placeOf(entry)
+  local score = entry and not setAsideInFamily(entry, false) and placeOf(entry)
   if score then lineUp(entry.key, mark, score) end
 end
 

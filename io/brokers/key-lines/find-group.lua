@@ -16,8 +16,7 @@ end
 local function continues(group, message)
   local survivor = group and group.running
   if not survivor then return false end
-  if survivor.id == message.id then return message.isRetry or survivor.isReplaced end
-  return survivor.isReplaced and lines.isPartOfReplacement and lines.isPartOfReplacement(group, message)
+  return survivor.id == message.id and message.isRetry or lines.isPartOfReplacement(group, message)
 end
 
 local function firstNameInUse(names)
@@ -28,7 +27,8 @@ local function firstNameInUse(names)
   return names[1]
 end
 
--- The first of equal calls gets their shared name whatever its headers are, so that workers of 0.4.0 find its group.
+-- The first of equal calls is stored under the name that 0.4.0 computes, whatever its headers are, so that those workers
+-- find its group.
 local function findAmongEqualCalls(message, names, headers)
   local family, group = firstNameInUse(names)
   local isFamily = hasFamily(family)
@@ -48,14 +48,15 @@ local function findInStrictOrder(message, key, names, headers)
   local family = redis.sha1hex('order' .. plainKeyOf(key))
   local owner = headOf(family)
   local ownerGroup = groupOf(owner)
-  local isBack = isSurvivorBack(ownerGroup, message) or continues(ownerGroup, message)
-  if isBack then return owner, ownerGroup end
+  if continues(ownerGroup, message) and not ownerGroup.running.isReplaced then return owner, ownerGroup end
   local fields = {headers = headers, family = family, isOrdered = true}
   if not names then return redis.sha1hex(family .. digits(nextNumber())), nil, fields end
   fields.sharedName = names[1]
   if ownerGroup and ownerGroup.sharedName == names[1] then fields.separatedBy = differingHeader(ownerGroup.headers, headers) end
   for at, name in ipairs(names) do names[at] = headers and redis.sha1hex(name .. headers) or name end
   local name, group = firstNameInUse(names)
+  -- A group from before `strictOrder` was set has no headers in its name.
+  if group and group.headers ~= headers then name, group = firstNameInUse({redis.sha1hex(name)}) end
   return name, group, fields
 end
 

@@ -34,6 +34,7 @@ local function openLines(prefix, queue, rule, time)
 
   local paused, most, every, mostBytes, sortingText = string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
   most, every = tonumber(most or 0), tonumber(every or 0)
+  -- A 0 after the JSON means that the queue is paused only for workers of 0.4.0 (`rulesText`).
   local lines = {base = base, isPaused = paused == '1' and string.byte(rule, -1) ~= 48}
 
   -- sorting      the digest of the rules by which the messages here were sorted; empty while they return to the lists

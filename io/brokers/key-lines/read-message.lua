@@ -94,15 +94,12 @@ end
 
 -- The value at the first of a rule's paths that has one. Raises an error if there is none, and one of them cannot be read.
 local function firstValueOf(message, rule)
-  local ofTask = rule.fallbackKeysByTask and rule.fallbackKeysByTask[message.task or false]
-  if not (rule.fallbackKeys or ofTask) then return valueAt(message, rule.key) end
+  if not rule.fallbackKeys then return valueAt(message, rule.key) end
   local isReadable = true
-  for _, paths in ipairs({{rule.key}, rule.fallbackKeys or {}, ofTask or {}}) do
-    for _, path in ipairs(paths) do
-      local isRead, value = pcall(valueAt, message, path)
-      if isRead and value ~= nil then return value end
-      isReadable = isReadable and isRead
-    end
+  for _, path in ipairs({rule.key, unpack(rule.fallbackKeys)}) do
+    local isRead, value = pcall(valueAt, message, path)
+    if isRead and value ~= nil then return value end
+    isReadable = isReadable and isRead
   end
   assert(isReadable)
 end

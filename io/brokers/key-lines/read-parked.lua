@@ -51,7 +51,7 @@ local function openParked(prefix, queue)
   local function inGroup(entry)
     local group = cjson.decode(entry.call and call('HGET', base .. 'calls', entry.call) or '{}')
     local waiting, running = group.waiting, group.running
-    local isTurnNext = not entry.call or waiting and waiting.mark == entry.mark and waiting.isLined
+    local isTurnNext = not entry.call or waiting and waiting.mark == entry.mark and (waiting.isLined or waiting.isAside)
     if isTurnNext and call('ZSCORE', base .. 'aside', entry.mark) then return {reason = 'Suspended'} end
     local function has(survivor) return survivor and call('ZSCORE', base .. 'merged$' .. survivor.merged, entry.mark) end
     if waiting and waiting.mark == entry.mark then

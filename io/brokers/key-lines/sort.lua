@@ -21,6 +21,12 @@ local function isScheduled(message, list)
   return true
 end
 
+local function isRevokedAndEarly(message)
+  if (etaOf(message.headers) or 0) <= now then return false end
+  schedule = schedule or openSchedule()
+  return schedule.isRevoked(message.id)
+end
+
 -- `from.ending` is that of the message's list, and `from.rank` its urgency: 0 to 255, the most urgent first. With
 -- `from.isRabbit`, an early message goes to RabbitMQ when it is due. Returns whether a worker has had the message before.
 function lines.admit(text, from)
@@ -36,6 +42,8 @@ function lines.admit(text, from)
   if not isSurvivor and continues(group, message) and group.running.isReplaced then name, group = nil, nil end
   key = group and group.key or spellingInUse(key)
   local waitsHere = names and name and unique.includeScheduled and not (isSurvivor or message.isRetry)
+  -- A call that was revoked before it got here must not make equal calls wait for its eta.
+  if waitsHere and isRevokedAndEarly(message) then name, waitsHere = nil, false end
   if not waitsHere and isScheduled(message, from.isRabbit and '' or prefix .. queue .. from.ending) then
     if isSurvivor then noteWhere(name, group, {awayUntil = now + SCHEDULED_MS, wasScheduled = true}) end
     return false

@@ -7,7 +7,7 @@
 --     family         its family, unless that has the group's own name. It `isOrdered` under `strictOrder` (`families.lua`)
 --     sharedName     under `strictOrder`: the name that its calls would have without their headers
 --     waiting        the survivor that has not begun: its `mark`, its `score` in the line, `since` and `dueAt`, `isLined`,
---                    and `merged`, the number of its set. It has an `eta` if that is what it waits for
+--                    and `merged`, the number of its set. It has an `eta` if that is what it waits for. For `isAside` see `aside.lua`
 --     running        the survivor that has begun: its `id`, `retries` and `merged`, and where it is. That is `book` and
 --                    `tag` at a worker, `mark` in a line again, or nowhere in sight until `awayUntil`. It
 --                    `wasScheduled` if it was last seen in the schedule
@@ -40,7 +40,7 @@ local function familyOf(name, group) return group.family or hasFamily(name) and 
 local function scoreInFamily(group)
   local waiting, survivor = group.waiting, group.running
   if survivor then return group.isOrdered and survivor.isReplaced and '+inf' or OWNER end
-  return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and waiting.score or '+inf')
+  return waiting and (waiting.isLined and OWNER or waiting.dueAt <= now and not waiting.isAside and waiting.score or '+inf')
 end
 
 -- Lets the waiting survivor join its line if its time has come and its family allows it, and stores the group.
@@ -109,6 +109,7 @@ end
 local function isSurvivorBack(group, message)
   local survivor = group and group.running
   if not survivor or survivor.id ~= message.id or survivor.mark then return false end
+  if survivor.isReplaced then return message.isRetry or lines.isPartOfReplacement(group, message) end
   return message.retries > survivor.retries or not survivor.book or not isHeld(survivor.book, survivor.tag)
 end
 
@@ -119,7 +120,7 @@ local function noteWhere(name, group, where)
   settleGroup(name, group)
 end
 
--- A call whose entry is kept already survives or is merged. `group` may be new, and then has no survivor. A retry is older than any survivor, so it replaces none. Nor
+-- Makes a stored call the group's survivor, or merges it. A new `group` has no survivor yet. A retry is older than any survivor, so it replaces none. Nor
 -- does a former survivor whose worker died after it had reported the end.
 local function admitCall(group, entry, unique, message)
   local waiting = group.waiting
@@ -136,7 +137,7 @@ local function admitCall(group, entry, unique, message)
     if waiting.isLined then leaveLine(group.key, waiting.mark) end
     merge(waiting, group.keepsLast and waiting.mark or entry.mark)
     -- The call keeps the place of its first message, or a steady stream of updates would hold it back for ever.
-    waiting.mark, waiting.isLined = group.keepsLast and entry.mark or waiting.mark, nil
+    waiting.mark, waiting.isLined, waiting.isAside = group.keepsLast and entry.mark or waiting.mark, nil, nil
     waiting.score = digits(math.min(tonumber(waiting.score), entry.score))
   end
   local dueAt = math.min(now + (unique.debounceMs or 0), waiting.since + (unique.maxDelayMs or 0))

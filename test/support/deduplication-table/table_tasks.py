@@ -6,7 +6,7 @@ app = Celery('table_tasks')
 
 
 def _list(name):
-    prefix = app.backend.get_key_for_task('').decode().removesuffix('celery-task-meta-')
+    prefix = app.backend.get_key_for_task('x').decode().removesuffix('celery-task-meta-x')
     return f'{prefix}effects:{name}'
 
 
