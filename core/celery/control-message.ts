@@ -4,6 +4,7 @@ import { decodeBase64 } from './base64.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
 import { ownIdent } from './event.ts';
 import { encodeFanoutMessage } from './fanout-message.ts';
+import { revokeUniqueCommand } from './running-survivor.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -153,9 +154,9 @@ export function revokedStamps({ method, arguments: args }: ControlRequest): stri
   return method === 'revoke_by_stamped_headers' ? JSON.stringify(args['headers'] ?? {}) : undefined;
 }
 
-/** Whether a request revokes tasks, by their ids or by their stamps. */
+/** Whether a request revokes tasks, by their ids, by their stamps, or for all callers of a unique call. */
 export function isRevoke({ method }: ControlRequest): boolean {
-  return method === 'revoke' || method === 'terminate' || method === 'revoke_by_stamped_headers';
+  return ['revoke', 'terminate', 'revoke_by_stamped_headers', revokeUniqueCommand].includes(method);
 }
 
 /** Whether a request to revoke also ends tasks that run. */

@@ -141,9 +141,14 @@ export class BrokerKeys {
     return `${this.schedule}revoked`;
   }
 
-  /** When each queue was last idle. It exists while revokes are stored. */
-  get idleQueues(): string {
-    return `${this.#prefix}arp:idle-queues`;
+  /** Up to when revokes have ended for each queue. It exists while revokes are stored. */
+  get revokeCutoffs(): string {
+    return `${this.#prefix}arp:revoke-cutoffs`;
+  }
+
+  /** The ids that a revoke has put into `marked` for messages of this queue. */
+  revokeMarks(queue: string): string {
+    return `${this.#prefix}arp:revoke-marks:${queue}`;
   }
 
   /** The revoked ids whose messages workers have taken from this queue. */

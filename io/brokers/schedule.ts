@@ -27,7 +27,7 @@ export interface WorkerSchedule {
    * more are due now, `Infinity` if there is none.
    */
   release(queues: readonly string[]): Promise<number>;
-  /** Stores a revoke, and makes the scheduled messages with these ids due at once, for a worker to discard them. */
+  /** Stores a revoke, and makes scheduled and parked messages with these ids due at once, for a worker to discard them. */
   revoke(ids: readonly string[]): Promise<void>;
   /**
    * The texts of the first messages of these queues. Of the workers that ask at about the same time only one gets those
@@ -53,6 +53,12 @@ export function afterStoring(schedule: WorkerSchedule, stored: (tags: readonly s
 /** One sample of a queue ends after so many messages, or after about so many bytes. */
 export const sampleLimits = { messages: 100, bytes: 2 * 1024 * 1024 } as const;
 
+/**
+ * `Idle`: no message of the queue is parked, at a worker or waiting. `Active`: all its messages are parked or at workers.
+ * `Backlog`: others may wait. Messages in the schedule do not count.
+ */
+export type QueueActivity = 'Idle' | 'Active' | 'Backlog';
+
 /** The schedule as the operator uses it. Methods throw `BrokerUnavailable` and nothing else. */
 export interface OperatorSchedule {
   /** Like `WorkerSchedule.release`, for every queue. */
@@ -63,12 +69,12 @@ export interface OperatorSchedule {
   upcoming(queue: string, withinMs: number): Promise<UpcomingMessages>;
   /** While the schedule of a queue is off, it takes no messages, and all that it has count as due. */
   turn(queue: string, isOn: boolean): Promise<void>;
-  /** Calls `heard` with each revoke, of ids or stamps, that is sent to all workers. Returns a function that ends this. */
+  /** Calls `heard` with each revoke, of any kind, that is sent to all workers. Returns a function that ends this. */
   hearRevokes(heard: (request: ControlRequest) => void): () => void;
   /** Stores such a revoke. Scheduled and parked messages with its ids go to a worker at once, which discards them. */
   storeRevoke(request: ControlRequest): Promise<void>;
-  /** Removes revokes that have done their work. A queue is idle if none of its messages waits or is at a worker. */
-  expireRevokes(isIdleByQueue: ReadonlyMap<string, boolean>): Promise<'NoneLeft' | 'Done' | 'Unfinished'>;
+  /** Ends revokes that have done their work. */
+  expireRevokes(activityByQueue: ReadonlyMap<string, QueueActivity>): Promise<'NoneLeft' | 'Done' | 'Unfinished'>;
 }
 
 /** All times are by the clock of the schedule's Redis. */

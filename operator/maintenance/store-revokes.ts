@@ -1,4 +1,5 @@
 import type { ControlRequest } from '#core/celery/control-message.ts';
+import type { QueueActivity } from '#io/brokers/schedule.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import type { Job } from './job.ts';
 
@@ -25,7 +26,7 @@ export const storeRevokes: Job = ({ nowMs }) => ({
     };
     const expire = async (reading: DepthReading): Promise<void> => {
       expireAtMs = nowMs() + expireAgainMs.Done;
-      expireAtMs = nowMs() + expireAgainMs[await schedule.expireRevokes(idleQueuesOf(reading))];
+      expireAtMs = nowMs() + expireAgainMs[await schedule.expireRevokes(activityOf(reading))];
     };
     return {
       see: ({ reading }) => {
@@ -38,10 +39,12 @@ export const storeRevokes: Job = ({ nowMs }) => ({
   },
 });
 
-/** A queue is idle if none of its messages waits or is at a worker. */
-function idleQueuesOf({ waiting, taken }: DepthReading): ReadonlyMap<string, boolean> {
+function activityOf({ waiting, taken, lines, schedule }: DepthReading): ReadonlyMap<string, QueueActivity> {
   const atWorkers = new Set(taken?.map(({ queue }) => queue));
-  return new Map(
-    [...waiting].map(([queue, count]) => [queue, count === 0 && taken !== undefined && !atWorkers.has(queue)]),
-  );
+  const activity = (queue: string, count: number): QueueActivity => {
+    if (count === 0 && taken !== undefined && !atWorkers.has(queue)) return 'Idle';
+    // Without a schedule, messages wait for their eta at workers.
+    return count > (lines?.get(queue)?.parked ?? 0) || schedule?.off.has(queue) === true ? 'Backlog' : 'Active';
+  };
+  return new Map([...waiting].map(([queue, count]) => [queue, activity(queue, count)]));
 }

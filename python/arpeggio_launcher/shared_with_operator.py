@@ -951,7 +951,7 @@ local function read(queue, mark)
   if not entry then return end
   local at = string.find(entry, '\n', 1, true)
   local head = cjson.decode(string.sub(entry, 1, at - 1))
-  return string.sub(entry, at + 1), head[1], head[2]
+  return string.sub(entry, at + 1), head[1], head[2], head[3]
 end
 local function remove(queue, mark, name)
   local entries, due, lent = keysOf(queue)
@@ -973,7 +973,9 @@ local function put(queue, list, start, delayMs, text)
   local entries, due, lent = keysOf(queue)
   local mark = markFor(queue, start)
   local name = start .. '\n' .. mark .. '\n' .. queue
-  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
+  local cutoffMs = tonumber(redis.call('HGET', prefix .. 'arp:revoke-cutoffs', 'headers\n' .. queue))
+  cutoffMs = cutoffMs and math.min(cutoffMs, math.floor(now) - 10800000)
+  redis.call('HSET', entries, mark, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
   redis.call('ZADD', names, 0, name)
   redis.call('ZADD', due, whole(now + delayMs), mark)
   redis.call('ZREM', lent, mark)
@@ -1651,6 +1653,7 @@ local function stampMembers(name, values)
   end
   return members
 end
+local function replacedCallMember(id) return '\nreplaced ' .. id end
 local function headersIn(text)
   local isJson, message = pcall(cjson.decode, text)
   message = isJson and type(message) == 'table' and (message[1] or message)
@@ -1665,31 +1668,39 @@ local function taskIdIn(text)
   if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
   return type(id) == 'string' and id
 end
-local function holdsRevoke(store, member, queue, wasScheduled)
+local function holdsRevoke(store, member, cutoffField)
   local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', member))
   if not revokedMs or revokedMs < store.nowMs - 604800000 then return false end
-  if revokedMs > store.nowMs - 10800000 or wasScheduled then return true end
-  return revokedMs > (tonumber(redis.call('HGET', store.prefix .. 'arp:idle-queues', queue)) or 0)
+  if revokedMs > store.nowMs - 10800000 then return true end
+  return revokedMs > (store.cutoffMs or tonumber(redis.call('HGET', store.prefix .. 'arp:revoke-cutoffs', cutoffField)) or 0)
 end
-local function hasRevokedStamp(store, text, queue)
-  if not findValue(text, '"stamped_headers":', '^%s*%[%s*"') then return false end
-  local headers = headersIn(text)
-  if type(headers.stamped_headers) ~= 'table' or type(headers.stamps) ~= 'table' then return false end
-  for _, name in ipairs(headers.stamped_headers) do
-    for _, member in ipairs(stampMembers(name, headers.stamps[name])) do
-      if holdsRevoke(store, member, queue, type(headers.eta) == 'string') then return true end
+local function hasRevokedHeader(store, text, queue)
+  local mayHave = findValue(text, '"stamped_headers":', '^%s*%[%s*"') or findValue(text, '"arpeggio_replaced_calls":', '^%s*"')
+  if not mayHave then return false end
+  local function listIn(value) return type(value) == 'table' and value or {} end
+  local headers, cutoffField = headersIn(text), 'headers\n' .. queue
+  for _, name in ipairs(listIn(headers.stamped_headers)) do
+    for _, member in ipairs(stampMembers(name, listIn(headers.stamps)[name])) do
+      if holdsRevoke(store, member, cutoffField) then return true end
     end
+  end
+  local isJson, calls = pcall(cjson.decode, headers['arpeggio_replaced_calls'])
+  for _, call in ipairs(listIn(isJson and calls)) do
+    local id = listIn(call)[2]
+    if type(id) == 'string' and holdsRevoke(store, replacedCallMember(id), cutoffField) then return true end
   end
   return false
 end
 local function isRevokedMessage(store, text, queue, id)
   id = id or taskIdIn(text)
   if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'arp:marked', id) then return true end
-  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedStamp(store, text, queue))
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedHeader(store, text, queue))
 end
 local function recordDiscard(store, text, queue)
   local key, id = store.prefix .. 'arp:discarded:' .. queue, taskIdIn(text)
-  if not id or not redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id) then return end
+  local isStored = id and (redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id)
+    or redis.call('ZSCORE', store.prefix .. 'arp:revoke-marks:' .. queue, id))
+  if not isStored then return end
   redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
   redis.call('PEXPIRE', key, 604800000)
 end
@@ -2519,6 +2530,7 @@ local function stampMembers(name, values)
   end
   return members
 end
+local function replacedCallMember(id) return '\nreplaced ' .. id end
 local function headersIn(text)
   local isJson, message = pcall(cjson.decode, text)
   message = isJson and type(message) == 'table' and (message[1] or message)
@@ -2533,31 +2545,39 @@ local function taskIdIn(text)
   if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
   return type(id) == 'string' and id
 end
-local function holdsRevoke(store, member, queue, wasScheduled)
+local function holdsRevoke(store, member, cutoffField)
   local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', member))
   if not revokedMs or revokedMs < store.nowMs - 604800000 then return false end
-  if revokedMs > store.nowMs - 10800000 or wasScheduled then return true end
-  return revokedMs > (tonumber(redis.call('HGET', store.prefix .. 'arp:idle-queues', queue)) or 0)
+  if revokedMs > store.nowMs - 10800000 then return true end
+  return revokedMs > (store.cutoffMs or tonumber(redis.call('HGET', store.prefix .. 'arp:revoke-cutoffs', cutoffField)) or 0)
 end
-local function hasRevokedStamp(store, text, queue)
-  if not findValue(text, '"stamped_headers":', '^%s*%[%s*"') then return false end
-  local headers = headersIn(text)
-  if type(headers.stamped_headers) ~= 'table' or type(headers.stamps) ~= 'table' then return false end
-  for _, name in ipairs(headers.stamped_headers) do
-    for _, member in ipairs(stampMembers(name, headers.stamps[name])) do
-      if holdsRevoke(store, member, queue, type(headers.eta) == 'string') then return true end
+local function hasRevokedHeader(store, text, queue)
+  local mayHave = findValue(text, '"stamped_headers":', '^%s*%[%s*"') or findValue(text, '"arpeggio_replaced_calls":', '^%s*"')
+  if not mayHave then return false end
+  local function listIn(value) return type(value) == 'table' and value or {} end
+  local headers, cutoffField = headersIn(text), 'headers\n' .. queue
+  for _, name in ipairs(listIn(headers.stamped_headers)) do
+    for _, member in ipairs(stampMembers(name, listIn(headers.stamps)[name])) do
+      if holdsRevoke(store, member, cutoffField) then return true end
     end
+  end
+  local isJson, calls = pcall(cjson.decode, headers['arpeggio_replaced_calls'])
+  for _, call in ipairs(listIn(isJson and calls)) do
+    local id = listIn(call)[2]
+    if type(id) == 'string' and holdsRevoke(store, replacedCallMember(id), cutoffField) then return true end
   end
   return false
 end
 local function isRevokedMessage(store, text, queue, id)
   id = id or taskIdIn(text)
   if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'arp:marked', id) then return true end
-  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedStamp(store, text, queue))
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedHeader(store, text, queue))
 end
 local function recordDiscard(store, text, queue)
   local key, id = store.prefix .. 'arp:discarded:' .. queue, taskIdIn(text)
-  if not id or not redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id) then return end
+  local isStored = id and (redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id)
+    or redis.call('ZSCORE', store.prefix .. 'arp:revoke-marks:' .. queue, id))
+  if not isStored then return end
   redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
   redis.call('PEXPIRE', key, 604800000)
 end
@@ -2669,7 +2689,8 @@ local function discardReason(queue, text)
 end
 local function mayDiscardNext(list)
   local queue = list.queue
-  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or roomLeft() <= 0 or string.byte(queue.rule or '1') == 49 then return false end
+  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or roomLeft() <= 0 then return false end
+  if not queue.rule or string.sub(queue.rule, 1, 1) == '1' then return false end
   return discardReason(queue, redis.call('LINDEX', list.key, -1) or '')
 end
 local function nextTag(queue)
@@ -2890,12 +2911,90 @@ lines.close()
 if lines.count() > 0 then ring(prefix .. 'arp:bell:' .. queue) end
 return 'Done'
 """
-POLL_SURVIVOR_LUA = r"""""" + _OPEN_LINES_LUA + r"""local prefix, header, id, activity = unpack(ARGV)
+POLL_SURVIVOR_LUA = r"""""" + _OPEN_LINES_LUA + r"""local function isoTimeMs(text)
+  if type(text) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(text, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
+  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
+  if not sign or tonumber(second) > 61 then return end
+  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
+  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
+  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
+  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
+end
+local function stampMembers(name, values)
+  local members = {}
+  for _, value in ipairs(type(values) == 'table' and values or {values}) do
+    local isExact = type(value) == 'string' or type(value) == 'number' and math.abs(value) < 1e14
+    if isExact then members[#members + 1] = '\n' .. cjson.encode({name, value}) end
+  end
+  return members
+end
+local function replacedCallMember(id) return '\nreplaced ' .. id end
+local function headersIn(text)
+  local isJson, message = pcall(cjson.decode, text)
+  message = isJson and type(message) == 'table' and (message[1] or message)
+  return type(message) == 'table' and type(message.headers) == 'table' and message.headers or {}
+end
+local function findValue(text, field, pattern)
+  local _, at = string.find(text, field, 1, true)
+  return at and string.match(text, pattern, at + 1)
+end
+local function taskIdIn(text)
+  local id = findValue(text, '"id":', '^%s*"([^"]*)"') or findValue(text, '"correlation_id":', '^%s*"([^"]*)"')
+  if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
+  return type(id) == 'string' and id
+end
+local function holdsRevoke(store, member, cutoffField)
+  local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', member))
+  if not revokedMs or revokedMs < store.nowMs - 604800000 then return false end
+  if revokedMs > store.nowMs - 10800000 then return true end
+  return revokedMs > (store.cutoffMs or tonumber(redis.call('HGET', store.prefix .. 'arp:revoke-cutoffs', cutoffField)) or 0)
+end
+local function hasRevokedHeader(store, text, queue)
+  local mayHave = findValue(text, '"stamped_headers":', '^%s*%[%s*"') or findValue(text, '"arpeggio_replaced_calls":', '^%s*"')
+  if not mayHave then return false end
+  local function listIn(value) return type(value) == 'table' and value or {} end
+  local headers, cutoffField = headersIn(text), 'headers\n' .. queue
+  for _, name in ipairs(listIn(headers.stamped_headers)) do
+    for _, member in ipairs(stampMembers(name, listIn(headers.stamps)[name])) do
+      if holdsRevoke(store, member, cutoffField) then return true end
+    end
+  end
+  local isJson, calls = pcall(cjson.decode, headers['arpeggio_replaced_calls'])
+  for _, call in ipairs(listIn(isJson and calls)) do
+    local id = listIn(call)[2]
+    if type(id) == 'string' and holdsRevoke(store, replacedCallMember(id), cutoffField) then return true end
+  end
+  return false
+end
+local function isRevokedMessage(store, text, queue, id)
+  id = id or taskIdIn(text)
+  if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'arp:marked', id) then return true end
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedHeader(store, text, queue))
+end
+local function recordDiscard(store, text, queue)
+  local key, id = store.prefix .. 'arp:discarded:' .. queue, taskIdIn(text)
+  local isStored = id and (redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id)
+    or redis.call('ZSCORE', store.prefix .. 'arp:revoke-marks:' .. queue, id))
+  if not isStored then return end
+  redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
+  redis.call('PEXPIRE', key, 604800000)
+end
+local function hasExpired(text, workerNowMs)
+  local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
+  local expiresMs = expires and isoTimeMs(expires)
+  return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
+end
+local prefix, header, id, activity = unpack(ARGV)
 local name, queue = string.match(header, '^(%x+) (.+)')
 local base = name and prefix .. 'arp:lines:' .. queue .. '$'
 local group = cjson.decode(name and redis.call('HGET', base .. 'calls', name) or '{}')
 local survivor = group.running
-if not survivor or survivor.id ~= id then return '{"status":"Ended"}' end
+if not survivor or survivor.id ~= id then
+  local revokedMs = tonumber(redis.call('ZSCORE', prefix .. 'arp:eta:revoked', replacedCallMember(id)))
+  local isRevoked = revokedMs and redis.call('TIME')[1] * 1000 - revokedMs < (activity == 'Active' and 10800000 or 30000)
+  return cjson.encode(isRevoked and {status = 'Revoked', replacedAt = revokedMs} or {status = 'Ended'})
+end
 local poll = {status = survivor.isRevoked and 'Revoked' or survivor.book and 'Running' or 'Away', replacedAt = survivor.replacedAt}
 if survivor.isReplaced or redis.call('EXISTS', base .. 'merged$' .. survivor.merged) == 1 then
   local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
@@ -2904,13 +3003,89 @@ if survivor.isReplaced or redis.call('EXISTS', base .. 'merged$' .. survivor.mer
 end
 return cjson.encode(poll)
 """
-REVOKE_UNIQUE_LUA = r"""""" + _OPEN_LINES_LUA + r"""local ANSWER_TTL_MS = 10000
+REVOKE_UNIQUE_LUA = r"""""" + _OPEN_LINES_LUA + r"""local function isoTimeMs(text)
+  if type(text) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(text, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
+  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
+  if not sign or tonumber(second) > 61 then return end
+  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
+  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
+  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
+  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
+end
+local function stampMembers(name, values)
+  local members = {}
+  for _, value in ipairs(type(values) == 'table' and values or {values}) do
+    local isExact = type(value) == 'string' or type(value) == 'number' and math.abs(value) < 1e14
+    if isExact then members[#members + 1] = '\n' .. cjson.encode({name, value}) end
+  end
+  return members
+end
+local function replacedCallMember(id) return '\nreplaced ' .. id end
+local function headersIn(text)
+  local isJson, message = pcall(cjson.decode, text)
+  message = isJson and type(message) == 'table' and (message[1] or message)
+  return type(message) == 'table' and type(message.headers) == 'table' and message.headers or {}
+end
+local function findValue(text, field, pattern)
+  local _, at = string.find(text, field, 1, true)
+  return at and string.match(text, pattern, at + 1)
+end
+local function taskIdIn(text)
+  local id = findValue(text, '"id":', '^%s*"([^"]*)"') or findValue(text, '"correlation_id":', '^%s*"([^"]*)"')
+  if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
+  return type(id) == 'string' and id
+end
+local function holdsRevoke(store, member, cutoffField)
+  local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', member))
+  if not revokedMs or revokedMs < store.nowMs - 604800000 then return false end
+  if revokedMs > store.nowMs - 10800000 then return true end
+  return revokedMs > (store.cutoffMs or tonumber(redis.call('HGET', store.prefix .. 'arp:revoke-cutoffs', cutoffField)) or 0)
+end
+local function hasRevokedHeader(store, text, queue)
+  local mayHave = findValue(text, '"stamped_headers":', '^%s*%[%s*"') or findValue(text, '"arpeggio_replaced_calls":', '^%s*"')
+  if not mayHave then return false end
+  local function listIn(value) return type(value) == 'table' and value or {} end
+  local headers, cutoffField = headersIn(text), 'headers\n' .. queue
+  for _, name in ipairs(listIn(headers.stamped_headers)) do
+    for _, member in ipairs(stampMembers(name, listIn(headers.stamps)[name])) do
+      if holdsRevoke(store, member, cutoffField) then return true end
+    end
+  end
+  local isJson, calls = pcall(cjson.decode, headers['arpeggio_replaced_calls'])
+  for _, call in ipairs(listIn(isJson and calls)) do
+    local id = listIn(call)[2]
+    if type(id) == 'string' and holdsRevoke(store, replacedCallMember(id), cutoffField) then return true end
+  end
+  return false
+end
+local function isRevokedMessage(store, text, queue, id)
+  id = id or taskIdIn(text)
+  if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'arp:marked', id) then return true end
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedHeader(store, text, queue))
+end
+local function recordDiscard(store, text, queue)
+  local key, id = store.prefix .. 'arp:discarded:' .. queue, taskIdIn(text)
+  local isStored = id and (redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id)
+    or redis.call('ZSCORE', store.prefix .. 'arp:revoke-marks:' .. queue, id))
+  if not isStored then return end
+  redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
+  redis.call('PEXPIRE', key, 604800000)
+end
+local function hasExpired(text, workerNowMs)
+  local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
+  local expiresMs = expires and isoTimeMs(expires)
+  return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
+end
+local ANSWER_TTL_MS = 10000
 local prefix, id = ARGV[1], ARGV[2]
 local answerKey = prefix .. 'arp:lines:' .. '$revoked$' .. id
 local survivor = redis.call('GET', answerKey)
 if not survivor then
+  local time = redis.call('TIME')
+  redis.call('DEL', answerKey)
   for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'arp:lined')) do
-    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
+    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), time)
     local isFound, runningId = lines.revokeGroup(id)
     if isFound then
       survivor = runningId
@@ -2918,6 +3093,10 @@ if not survivor then
       ring(prefix .. 'arp:bell:' .. queue)
       break
     end
+  end
+  if survivor then
+    redis.call('ZADD', prefix .. 'arp:eta:revoked', time[1] .. string.format('%03d', time[2] / 1000), replacedCallMember(survivor))
+    redis.call('PEXPIRE', prefix .. 'arp:eta:revoked', 604800000)
   end
   redis.call('SET', answerKey, survivor or id, 'PX', ANSWER_TTL_MS)
 end
@@ -3004,9 +3183,103 @@ end
 # Messages that wait for their eta (io/brokers/redis/schedule-script.ts)
 HELD_ONLY_ARGUMENT = "arpeggio_held_only"
 SCHEDULE_LUA = r"""
-local function ring(bell)
-  redis.call('LPUSH', bell, '1')
-  redis.call('LTRIM', bell, 0, 64 - 1)
+local function markRevoked(prefix, id, time, queue)
+  local marked, ofQueue = prefix .. 'arp:marked', prefix .. 'arp:revoke-marks:' .. queue
+  redis.call('ZREMRANGEBYSCORE', marked, '-inf', time[1] - 604800)
+  local isCancelled = (tonumber(redis.call('ZSCORE', marked, id)) or 0.5) % 1 == 0
+  if not isCancelled then redis.call('ZADD', marked, time[1] .. '.5', id) end
+  redis.call('ZREMRANGEBYSCORE', ofQueue, '-inf', (time[1] - 604800) .. '000')
+  redis.call('ZADD', ofQueue, time[1] .. '999', id)
+  for _, key in ipairs({marked, ofQueue}) do redis.call('EXPIRE', key, 604800) end
+end
+""" + _OPEN_LINES_LUA + r"""local function revokeParked(prefix, ids, time)
+  local MAX_NAMESAKES = 8
+  for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'arp:lined')) do
+    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), time)
+    for _, id in ipairs(lines.count() > 0 and ids or {}) do
+      for _, mark in ipairs(lines.marksOf(id, MAX_NAMESAKES)) do
+        markRevoked(prefix, id, time, queue)
+        lines.expedite(mark, id)
+      end
+    end
+    if lines.expedited then ring(prefix .. 'arp:bell:' .. queue) end
+    lines.close()
+  end
+end
+
+local function isoTimeMs(text)
+  if type(text) ~= 'string' then return end
+  local year, month, day, hour, minute, second, zone = string.match(text, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
+  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
+  if not sign or tonumber(second) > 61 then return end
+  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
+  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
+  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
+  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
+end
+local function stampMembers(name, values)
+  local members = {}
+  for _, value in ipairs(type(values) == 'table' and values or {values}) do
+    local isExact = type(value) == 'string' or type(value) == 'number' and math.abs(value) < 1e14
+    if isExact then members[#members + 1] = '\n' .. cjson.encode({name, value}) end
+  end
+  return members
+end
+local function replacedCallMember(id) return '\nreplaced ' .. id end
+local function headersIn(text)
+  local isJson, message = pcall(cjson.decode, text)
+  message = isJson and type(message) == 'table' and (message[1] or message)
+  return type(message) == 'table' and type(message.headers) == 'table' and message.headers or {}
+end
+local function findValue(text, field, pattern)
+  local _, at = string.find(text, field, 1, true)
+  return at and string.match(text, pattern, at + 1)
+end
+local function taskIdIn(text)
+  local id = findValue(text, '"id":', '^%s*"([^"]*)"') or findValue(text, '"correlation_id":', '^%s*"([^"]*)"')
+  if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
+  return type(id) == 'string' and id
+end
+local function holdsRevoke(store, member, cutoffField)
+  local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', member))
+  if not revokedMs or revokedMs < store.nowMs - 604800000 then return false end
+  if revokedMs > store.nowMs - 10800000 then return true end
+  return revokedMs > (store.cutoffMs or tonumber(redis.call('HGET', store.prefix .. 'arp:revoke-cutoffs', cutoffField)) or 0)
+end
+local function hasRevokedHeader(store, text, queue)
+  local mayHave = findValue(text, '"stamped_headers":', '^%s*%[%s*"') or findValue(text, '"arpeggio_replaced_calls":', '^%s*"')
+  if not mayHave then return false end
+  local function listIn(value) return type(value) == 'table' and value or {} end
+  local headers, cutoffField = headersIn(text), 'headers\n' .. queue
+  for _, name in ipairs(listIn(headers.stamped_headers)) do
+    for _, member in ipairs(stampMembers(name, listIn(headers.stamps)[name])) do
+      if holdsRevoke(store, member, cutoffField) then return true end
+    end
+  end
+  local isJson, calls = pcall(cjson.decode, headers['arpeggio_replaced_calls'])
+  for _, call in ipairs(listIn(isJson and calls)) do
+    local id = listIn(call)[2]
+    if type(id) == 'string' and holdsRevoke(store, replacedCallMember(id), cutoffField) then return true end
+  end
+  return false
+end
+local function isRevokedMessage(store, text, queue, id)
+  id = id or taskIdIn(text)
+  if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'arp:marked', id) then return true end
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedHeader(store, text, queue))
+end
+local function recordDiscard(store, text, queue)
+  local key, id = store.prefix .. 'arp:discarded:' .. queue, taskIdIn(text)
+  local isStored = id and (redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id)
+    or redis.call('ZSCORE', store.prefix .. 'arp:revoke-marks:' .. queue, id))
+  if not isStored then return end
+  redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
+  redis.call('PEXPIRE', key, 604800000)
+end
+local function hasExpired(text, workerNowMs)
+  local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
+  local expiresMs = expires and isoTimeMs(expires)
+  return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
 end
 local prefix = ARGV[1]
 local base, marked, rules = prefix .. 'arp:eta:', prefix .. 'arp:marked', prefix .. 'arp:traffic'
@@ -3034,7 +3307,7 @@ local function read(queue, mark)
   if not entry then return end
   local at = string.find(entry, '\n', 1, true)
   local head = cjson.decode(string.sub(entry, 1, at - 1))
-  return string.sub(entry, at + 1), head[1], head[2]
+  return string.sub(entry, at + 1), head[1], head[2], head[3]
 end
 local function remove(queue, mark, name)
   local entries, due, lent = keysOf(queue)
@@ -3056,7 +3329,9 @@ local function put(queue, list, start, delayMs, text)
   local entries, due, lent = keysOf(queue)
   local mark = markFor(queue, start)
   local name = start .. '\n' .. mark .. '\n' .. queue
-  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
+  local cutoffMs = tonumber(redis.call('HGET', prefix .. 'arp:revoke-cutoffs', 'headers\n' .. queue))
+  cutoffMs = cutoffMs and math.min(cutoffMs, math.floor(now) - 10800000)
+  redis.call('HSET', entries, mark, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
   redis.call('ZADD', names, 0, name)
   redis.call('ZADD', due, whole(now + delayMs), mark)
   redis.call('ZREM', lent, mark)
@@ -3071,79 +3346,16 @@ local function isRevoked(id)
   return redis.call('ZSCORE', marked, id) or (tonumber(redis.call('ZSCORE', revoked, id)) or 0) > now - 10800000
 end
 
-local function markRevoked(prefix, id, time)
-  redis.call('ZREMRANGEBYSCORE', prefix .. 'arp:marked', '-inf', time[1] - 604800)
-  redis.call('ZADD', prefix .. 'arp:marked', 'NX', time[1] .. '.5', id)
-  redis.call('EXPIRE', prefix .. 'arp:marked', 604800)
-end
-
-local function isoTimeMs(text)
-  if type(text) ~= 'string' then return end
-  local year, month, day, hour, minute, second, zone = string.match(text, '^(%d%d%d%d)-(%d%d)-(%d%d)T(%d%d):(%d%d):(%d%d%.?%d*)(.+)')
-  local sign, hours, minutes = string.match(zone == 'Z' and '+00:00' or zone or '', '^([-+])(%d%d):?(%d%d)$')
-  if not sign or tonumber(second) > 61 then return end
-  year, month = tonumber(month) < 3 and year - 1 or tonumber(year), (month + 9) % 12
-  local leapDays = math.floor(year / 4) - math.floor(year / 100) + math.floor(year / 400)
-  local days = year * 365 + leapDays + math.floor((153 * month + 2) / 5) + day - 719469
-  return math.ceil((((days * 24 + hour) * 60 + minute - (sign .. '1') * (hours * 60 + minutes)) * 60 + second) * 1000)
-end
-local function stampMembers(name, values)
-  local members = {}
-  for _, value in ipairs(type(values) == 'table' and values or {values}) do
-    local isExact = type(value) == 'string' or type(value) == 'number' and math.abs(value) < 1e14
-    if isExact then members[#members + 1] = '\n' .. cjson.encode({name, value}) end
-  end
-  return members
-end
-local function headersIn(text)
-  local isJson, message = pcall(cjson.decode, text)
-  message = isJson and type(message) == 'table' and (message[1] or message)
-  return type(message) == 'table' and type(message.headers) == 'table' and message.headers or {}
-end
-local function findValue(text, field, pattern)
-  local _, at = string.find(text, field, 1, true)
-  return at and string.match(text, pattern, at + 1)
-end
-local function taskIdIn(text)
-  local id = findValue(text, '"id":', '^%s*"([^"]*)"') or findValue(text, '"correlation_id":', '^%s*"([^"]*)"')
-  if id and string.find(id, '\\', 1, true) then id = headersIn(text).id end
-  return type(id) == 'string' and id
-end
-local function holdsRevoke(store, member, queue, wasScheduled)
-  local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', member))
-  if not revokedMs or revokedMs < store.nowMs - 604800000 then return false end
-  if revokedMs > store.nowMs - 10800000 or wasScheduled then return true end
-  return revokedMs > (tonumber(redis.call('HGET', store.prefix .. 'arp:idle-queues', queue)) or 0)
-end
-local function hasRevokedStamp(store, text, queue)
-  if not findValue(text, '"stamped_headers":', '^%s*%[%s*"') then return false end
-  local headers = headersIn(text)
-  if type(headers.stamped_headers) ~= 'table' or type(headers.stamps) ~= 'table' then return false end
-  for _, name in ipairs(headers.stamped_headers) do
-    for _, member in ipairs(stampMembers(name, headers.stamps[name])) do
-      if holdsRevoke(store, member, queue, type(headers.eta) == 'string') then return true end
-    end
-  end
-  return false
-end
-local function isRevokedMessage(store, text, queue, id)
-  id = id or taskIdIn(text)
-  if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'arp:marked', id) then return true end
-  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedStamp(store, text, queue))
-end
-local function recordDiscard(store, text, queue)
-  local key, id = store.prefix .. 'arp:discarded:' .. queue, taskIdIn(text)
-  if not id or not redis.call('ZSCORE', store.prefix .. 'arp:eta:revoked', id) then return end
-  redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
-  redis.call('PEXPIRE', key, 604800000)
-end
-local function hasExpired(text, workerNowMs)
-  local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
-  local expiresMs = expires and isoTimeMs(expires)
-  return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
-end
-
 local operations = {}
+
+-- Call it before any other write: a server that is full lets a script go on once it has written.
+local function removeOldRevokes() redis.call('ZREMRANGEBYSCORE', revoked, '-inf', whole(now - 604800000)) end
+
+-- A message that leaves the schedule may be older than the cutoff of its queue, so a revoke of its headers becomes a mark.
+local function markIfRevoked(queue, text, cutoffMs)
+  local id = hasRevokedHeader({prefix = prefix, nowMs = now, cutoffMs = cutoffMs or 0}, text, queue) and taskIdIn(text)
+  if id then markRevoked(prefix, id, time, queue) end
+end
 
 local function limitRevokes()
   redis.call('ZREMRANGEBYRANK', revoked, 0, -50001)
@@ -3180,9 +3392,11 @@ function operations.release()
   local left, bytes, receipt, loans, first = 200, 0, whole(now + 30000), {}, math.huge
   local function move(queue, from, upTo)
     local _, due, lent = keysOf(queue)
+    local hasRevokes = redis.call('EXISTS', revoked) == 1
     for _, mark in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, left)) do
       if bytes > 2097152 then return end
-      local text, name, list = read(queue, mark)
+      local text, name, list, cutoffMs = read(queue, mark)
+      if text and hasRevokes then markIfRevoked(queue, text, cutoffMs) end
       left, bytes = left - 1, bytes + #(text or '')
       if list == '' then
         redis.call('ZREM', due, mark)
@@ -3231,8 +3445,10 @@ function operations.confirm()
   end
 end
 
--- The ids, which are stored. Their messages here are marked and due at once: only a worker can call errbacks and tell a chord.
+-- The ids, which are stored. Their scheduled and parked messages are marked and due at once: only a worker can call
+-- errbacks and tell a chord.
 function operations.revoke()
+  removeOldRevokes()
   -- The operator and every worker hear the same request. If it is long, one of them does the work.
   local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\n', 3))
   if #ARGV > 12 and not redis.call('SET', request, '', 'NX', 'PX', 1000) then return end
@@ -3240,16 +3456,18 @@ function operations.revoke()
     redis.call('ZADD', revoked, whole(now), ARGV[i])
     for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
       local mark, queue = placeIn(name)
-      markRevoked(prefix, ARGV[i], time)
+      markRevoked(prefix, ARGV[i], time, queue)
       redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, mark)
       noteFirst(queue)
     end
   end
   limitRevokes()
+  revokeParked(prefix, {unpack(ARGV, 3)}, time)
 end
 
 -- The JSON of the argument of revoke_by_stamped_headers: values by the name of the stamp, or a list of 'name=value'.
 function operations.revokeStamps()
+  removeOldRevokes()
   local stamps = cjson.decode(ARGV[3])
   for name, values in pairs(type(stamps) == 'table' and stamps or {}) do
     if type(name) == 'number' then name, values = string.match(tostring(values), '^([^=]*)=([^=]*)') end

@@ -62,6 +62,18 @@ describe('a replacement', () => {
     await pass(CANCELLED_LEASE_MS);
     expect(idsOf(await claim())).toBe('m0');
   });
+
+  test('that was revoked for all callers is reported as revoked after a discarded task has ended its group', async () => {
+    const { lines, survivor, replace, client } = await running([]);
+    await replace();
+    await lines.revokeUnique('one');
+    await lines.endSurvivor({ ...survivor, outcome: undefined });
+    const revoked = { status: 'Revoked', replacedAt: expect.any(Number) as number };
+    expect(await lines.pollSurvivor(survivor, false)).toEqual(revoked);
+    await client.zincrby(new BrokerKeys('').revoked, -2 * CANCELLED_LEASE_MS, '\nreplaced one');
+    expect(await lines.pollSurvivor(survivor, true)).toEqual(revoked);
+    expect(await lines.pollSurvivor(survivor, false)).toEqual({ status: 'Ended' });
+  });
 });
 
 describe('a poll', () => {

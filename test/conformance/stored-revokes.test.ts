@@ -2,16 +2,20 @@
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { revokeRequest } from '#core/celery/control-message.ts';
+import { isRevoke, revokeRequest } from '#core/celery/control-message.ts';
+import { mergedHeader, uniqueHeader } from '#core/celery/merged-call.ts';
+import { replacedCallsHeader, revokeUniqueCommand } from '#core/celery/running-survivor.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
+import { endUniqueLua } from '#io/brokers/lua-scripts.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
 import { revokesOnRedis } from '#io/brokers/revokes/redis-revokes.ts';
+import type { QueueActivity } from '#io/brokers/schedule.ts';
 import { unpackProgram } from '../released/program-archive.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
-import { call, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
+import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './key-lines-lab.ts';
 import { startLauncherTakers } from './launcher-takers.ts';
 import { queue as rabbitQueue, startLauncher, typeScriptTaker } from './rabbitmq-books/takers.ts';
 import type { Taker } from './suspects-suite.ts';
@@ -38,16 +42,20 @@ const shown = (taken: readonly Delivery[]): string =>
 function openRevokes() {
   const client = redis.client();
   const options = { client, prefix: '', lists: new QueueLists({ client, prefix: '' }) };
-  const { storeRevoke, expireRevokes } = revokesOnRedis(new RedisSchedule(options), options);
+  const schedule = new RedisSchedule(options);
+  const { storeRevoke, expireRevokes } = revokesOnRedis(schedule, options);
   return {
+    schedule,
+    revokeUnique: (id: string) => storeRevoke({ ...revokeRequest([id]), method: revokeUniqueCommand }),
     revoke: (...ids: string[]) => storeRevoke(revokeRequest(ids, false)),
     revokeStamps: (headers: unknown) =>
       storeRevoke({ ...revokeRequest([]), method: 'revoke_by_stamped_headers', arguments: { headers } }),
-    expire: (isIdle: boolean) => expireRevokes(new Map([['jobs', isIdle]])),
+    expire: (activity: QueueActivity) => expireRevokes(new Map([['jobs', activity]])),
     /** Moves all that is stored about revokes into the past. */
     pass: async (ms: number): Promise<void> => {
-      for (const set of [keys.revoked, keys.discarded('jobs')])
-        for (const member of await client.zrange(set, '0', '-1')) await client.zincrby(set, -ms, member);
+      for (const set of [keys.revoked, keys.discarded('jobs'), keys.revokeMarks('jobs'), keys.marked])
+        for (const member of await client.zrange(set, '0', '-1'))
+          await client.zincrby(set, set === keys.marked ? -ms / 1_000 : -ms, member);
     },
   };
 }
@@ -156,28 +164,188 @@ describe.each(['TypeScript', 'Celery'])('a worker in %s on Redis', (runtime) => 
     expect(shown(await take())).toBe('a!');
     await pass(60_000);
     // The message may come back from a lost worker.
-    expect(await expire(false)).toBe('Done');
+    expect(await expire('Backlog')).toBe('Done');
     await send([ofTenant('a')]);
     expect(shown(await take())).toBe('a!');
     await pass(60_000);
-    expect(await expire(true)).toBe('NoneLeft');
-    expect(await client.exists(keys.revoked, keys.marked, keys.idleQueues, keys.discarded('jobs'))).toBe(0);
+    expect(await expire('Idle')).toBe('NoneLeft');
+    expect(
+      await client.exists(
+        keys.revoked,
+        keys.marked,
+        keys.revokeCutoffs,
+        keys.revokeMarks('jobs'),
+        keys.discarded('jobs'),
+      ),
+    ).toBe(0);
     await send([ofTenant('a')]);
     expect(shown(await take())).toBe('a');
   });
 
   test.each([
-    { hours: 2, wasIdle: true, taken: 'a!' },
-    { hours: 4, wasIdle: true, taken: 'a' },
-    { hours: 167, wasIdle: false, taken: 'a!' },
-    { hours: 169, wasIdle: false, taken: 'a' },
-  ])('gets $taken $hours hours after the revoke, if wasIdle is $wasIdle', async ({ hours, wasIdle, taken }) => {
-    const { send, take, revoke, expire, pass } = await lab();
+    { hours: 2, activity: 'Idle', taken: 'a!' },
+    { hours: 2, activity: 'Active', taken: 'a!' },
+    { hours: 4, activity: 'Idle', taken: 'a' },
+    { hours: 4, activity: 'Active', taken: 'a' },
+    { hours: 167, activity: 'Backlog', taken: 'a!' },
+    { hours: 169, activity: 'Backlog', taken: 'a' },
+  ] as const)(
+    'gets $taken $hours hours after the revoke in a queue that is $activity',
+    async ({ hours, activity, taken }) => {
+      const { send, take, revoke, expire, pass } = await lab();
+      await revoke('a');
+      await pass(hours * hour);
+      await expire(activity);
+      await send([call('a')]);
+      expect(shown(await take())).toBe(taken);
+    },
+  );
+});
+
+/** The queue `jobs` with one TypeScript worker. */
+async function openWithWorker(rules: Rules) {
+  const [lab, revokes] = [await openLab(() => redis.client(), rules), openRevokes()];
+  const worker = await lab.worker();
+  const take = async (most = 50): Promise<string> => {
+    const taken = await worker.claim(most);
+    await worker.end(taken);
+    return shown(taken);
+  };
+  /** Sends a message through the schedule. `meanwhile` runs while it is there. */
+  const viaSchedule = async (id: string, headers: object, meanwhile?: () => Promise<unknown>): Promise<void> => {
+    const eta = '2020-01-01T00:00:00Z';
+    await lab.send([call(id, '[]', '{}', { ...headers, eta })]);
+    const [delivery] = await worker.claim(1);
+    await revokes.schedule.store([{ delivery: delivery!, id, retries: 0, eta, delayMs: 0 }]);
+    await meanwhile?.();
+    await expect.poll(() => revokes.schedule.releaseAll()).toBe(Infinity);
+  };
+  return { ...lab, ...revokes, take, viaSchedule };
+}
+
+const scheduledUnique: Rules = { unique: [{ task: 'work', includeScheduled: true }] };
+const farEta = { eta: '2100-01-01T00:00:00Z' };
+
+describe('a day after a revoke, in a queue that is never idle', () => {
+  test('the id runs again, although another call is parked all the time', async () => {
+    const { send, tend, take, revoke, pass, expire } = await openWithWorker(scheduledUnique);
+    await send([call('loop', '[1]', '{}', farEta)]);
+    await tend();
+    await revoke('nightly');
+    await pass(24 * hour);
+    await expire('Active');
+    await send([call('nightly')]);
+    expect(await take()).toBe('nightly');
+  });
+
+  test('a message that is still parked is discarded, also if it was sorted after the revoke', async () => {
+    const { send, tend, take, revoke, pass, expire } = await openWithWorker({ perKey: { key } });
+    await send([ofTenant('a1')]);
+    await revoke('a1');
+    await tend();
+    for (let days = 0; days < 2; days += 1) {
+      await pass(24 * hour);
+      await expire('Active');
+    }
+    expect(await take()).toBe('a1!');
+  });
+
+  test('a stamp holds until the messages that were parked have left', async () => {
+    const { send, tend, take, revokeStamps, pass, expire } = await openWithWorker({ perKey: { key } });
+    await send([ofTenant('a1', stamped('spring'))], 6);
+    await tend();
+    await revokeStamps({ campaign: 'spring' });
+    await pass(24 * hour);
+    await expire('Active');
+    await send([ofTenant('b1')]);
+    await tend();
+    await expire('Active');
+    expect(await take()).toBe('b1 a1!');
+    await send([ofTenant('a2', stamped('spring'))]);
+    await tend();
+    await expire('Active');
+    expect(await take()).toBe('a2');
+  });
+
+  test('a stamp holds for a message that was in the schedule, and not for a new one with an eta', async () => {
+    const { take, viaSchedule, revokeStamps, pass, expire } = await openWithWorker({});
+    await viaSchedule('old', stamped('spring'), async () => {
+      await revokeStamps({ campaign: 'spring' });
+      await pass(24 * hour);
+      await expire('Active');
+    });
+    expect(await take()).toBe('old!');
+    await viaSchedule('new', stamped('spring'));
+    expect(await take()).toBe('new');
+  });
+
+  test.each(['purged', 'revoked again after its discard'])('the id of a message that was %s runs', async (how) => {
+    const { send, tend, take, revoke, pass, expire, lines, client } = await openWithWorker({ perKey: { key } });
+    await send([ofTenant('a')]);
+    await tend();
     await revoke('a');
-    await pass(hours * hour);
-    await expire(wasIdle);
+    await (how === 'purged' ? lines.withdraw('jobs', ['a']) : take());
+    await pass(60_000);
+    if (how !== 'purged') await revoke('a');
+    await pass(24 * hour);
+    await expire('Active');
+    expect(await client.exists(keys.marked, keys.revokeMarks('jobs'))).toBe(0);
+    await send([ofTenant('a')]);
+    expect(await take()).toBe('a');
+  });
+});
+
+test('a full Redis stores every kind of revoke', async () => {
+  const { send, take, revoke, revokeStamps, revokeUnique, client } = await openWithWorker({});
+  const many = Array.from({ length: 20 }, (_each, at) => `many${at}`);
+  await send([call('a'), call('many0'), call('b', '[]', '{}', stamped('spring')), call('c')]);
+  await client.config('SET', 'maxmemory', '1');
+  const stored = await Promise.allSettled([
+    revoke('a'),
+    revoke(...many),
+    revokeStamps({ campaign: 'spring' }),
+    revokeUnique('c'),
+  ]);
+  await client.config('SET', 'maxmemory', '0');
+  expect(stored.filter(({ status }) => status === 'rejected')).toEqual([]);
+  expect(await take()).toBe('a! many0! b! c!');
+});
+
+test('a revoke that only a worker hears frees the calls that wait with a parked one', async () => {
+  const { send, tend, take, schedule } = await openWithWorker(scheduledUnique);
+  await send([call('a', '[]', '{}', farEta)]);
+  await tend();
+  await schedule.revoke(['a']);
+  await send([call('b')]);
+  expect(await take()).toBe('a! b');
+});
+
+describe('revoke_unique', () => {
+  test('ends a waiting group when only the operator hears it', async () => {
+    const { send, tend, revokeUnique, worker } = await openWithWorker(scheduledUnique);
+    expect(isRevoke({ ...revokeRequest(['b']), method: revokeUniqueCommand })).toBe(true);
+    await send(['a', 'b'].map((id) => call(id, '[]', '{}', farEta)));
+    await tend();
+    await revokeUnique('b');
+    const [merged, named] = await (await worker('other')).claim(9);
+    expect(JSON.parse(headerOf(merged, mergedHeader))).toMatchObject({ isRevoked: true });
+    expect(shown([merged!, named!])).toBe('a b!');
+  });
+
+  test('discards the waiting tasks of the replacement, which have other ids', async () => {
+    const { send, take, revokeUnique, worker, client } = await openWithWorker({ unique: [{ task: 'work' }] });
     await send([call('a')]);
-    expect(shown(await take())).toBe(taken);
+    const first = await worker('other');
+    const taken = await first.claim(1);
+    const header = headerOf(taken[0], uniqueHeader);
+    await client.eval(endUniqueLua, 0, '', header, 'a', 'Replaced');
+    await first.end(taken);
+    const step = (id: string, calls: string): string =>
+      call(id, '[]', '{}', { task: 'step', [replacedCallsHeader]: calls });
+    const of = (id: string): string => JSON.stringify([[header, id, 'Step']]);
+    await send([step('x', of('a')), step('y', of('another')), step('z', '[7, {')]);
+    await revokeUnique('a');
+    expect(await take()).toBe('x! y z');
   });
 });
 
@@ -191,7 +359,7 @@ test('a revoke marks no running task, which a Celery worker would terminate, and
   await revoke('runs', 'cancelled');
   expect(shown(await taker.claim(1))).toBe('cancelled!');
   await pass(60_000);
-  await expire(true);
+  await expire('Idle');
   expect(await client.zrange(keys.marked, '0', '-1')).toEqual(['cancelled']);
 });
 

@@ -5,13 +5,20 @@
 -- Returns the JSON of a `SurvivorPoll` (`key-lines.ts`).
 
 --include open-lines.lua
+--include ../revokes/discards.lua
 
 local prefix, header, id, activity = unpack(ARGV)
 local name, queue = string.match(header, '^(%x+) (.+)')
 local base = name and prefix .. 'LINES_KEY' .. queue .. '$'
 local group = cjson.decode(name and redis.call('HGET', base .. 'calls', name) or '{}')
 local survivor = group.running
-if not survivor or survivor.id ~= id then return '{"status":"Ended"}' end
+if not survivor or survivor.id ~= id then
+  -- A discarded task of a revoked replacement ends the group, but the call still needs its result and other tasks may run.
+  -- An idle worker gets this answer only briefly, because it polls until the call has ended.
+  local revokedMs = tonumber(redis.call('ZSCORE', prefix .. 'REVOKED_KEY', replacedCallMember(id)))
+  local isRevoked = revokedMs and redis.call('TIME')[1] * 1000 - revokedMs < (activity == 'Active' and REVOKED_MS or CANCELLED_LEASE_MS)
+  return cjson.encode(isRevoked and {status = 'Revoked', replacedAt = revokedMs} or {status = 'Ended'})
+end
 
 local poll = {status = survivor.isRevoked and 'Revoked' or survivor.book and 'Running' or 'Away', replacedAt = survivor.replacedAt}
 if survivor.isReplaced or redis.call('EXISTS', base .. 'merged$' .. survivor.merged) == 1 then

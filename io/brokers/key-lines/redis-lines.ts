@@ -42,11 +42,6 @@ export class RedisLines implements RunningSurvivors {
     return new Set(await this.#byId(queue, 'Discard', [...ids]));
   }
 
-  /** Hands the messages with these ids to workers at once and past all limits, to be discarded. */
-  async revoke(queue: string, ids: Iterable<string>): Promise<void> {
-    await this.#byId(queue, 'Revoke', [...ids]);
-  }
-
   /** See `OperatorBroker.setAside`. */
   async setAside(queue: string, ids: Iterable<string>, forMs: number): Promise<void> {
     await this.#byId(queue, forMs, [...ids]);
@@ -72,11 +67,7 @@ export class RedisLines implements RunningSurvivors {
     return (await answered(revoke.run(client, [], [prefix, id]))) as readonly string[];
   }
 
-  async #byId(
-    queue: string,
-    todo: 'Find' | 'Discard' | 'Revoke' | number,
-    ids: readonly string[],
-  ): Promise<readonly string[]> {
+  async #byId(queue: string, todo: 'Find' | 'Discard' | number, ids: readonly string[]): Promise<readonly string[]> {
     const { client, prefix } = this.#options;
     const found: string[] = [];
     // Most queues have no lines.

@@ -3,10 +3,11 @@
 -- ARGV: the prefix of the keys, and the id of the survivor or of any merged call.
 -- Returns the ids that the caller has to revoke with `terminate`: that id, and the id of the running survivor.
 --
--- Every worker that receives the request calls this. The first answer is kept for a moment under `revoked$<id>`, so that a
--- slow worker terminates the same survivor, and revokes no call that was sent after the request.
+-- The operator and every worker that receives the request call this. The first answer is kept for a moment under
+-- `revoked$<id>`, so that a slow worker terminates the same survivor, and revokes no call that was sent later.
 
 --include open-lines.lua
+--include ../revokes/discards.lua
 
 local ANSWER_TTL_MS = 10000
 
@@ -14,8 +15,11 @@ local prefix, id = ARGV[1], ARGV[2]
 local answerKey = prefix .. 'LINES_KEY' .. '$revoked$' .. id
 local survivor = redis.call('GET', answerKey)
 if not survivor then
+  local time = redis.call('TIME')
+  -- A server that is full lets a script go on once it has written.
+  redis.call('DEL', answerKey)
   for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY')) do
-    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
+    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
     local isFound, runningId = lines.revokeGroup(id)
     if isFound then
       survivor = runningId
@@ -23,6 +27,11 @@ if not survivor then
       ring(prefix .. 'BELL_KEY' .. queue)
       break
     end
+  end
+  -- The tasks of its replacement may wait for longer than the group lasts, and in any queue.
+  if survivor then
+    redis.call('ZADD', prefix .. 'REVOKED_KEY', time[1] .. string.format('%03d', time[2] / 1000), replacedCallMember(survivor))
+    redis.call('PEXPIRE', prefix .. 'REVOKED_KEY', MAX_REVOKE_AGE_MS)
   end
   redis.call('SET', answerKey, survivor or id, 'PX', ANSWER_TTL_MS)
 end

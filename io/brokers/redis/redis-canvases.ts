@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { revokedIds, terminates } from '#core/celery/control-message.ts';
+import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { JoinedCalls } from '../../redis/joined-calls.ts';
 import { redisScript } from '../../redis/redis-script.ts';
@@ -152,7 +153,7 @@ export class RedisCanvases implements CanvasBroker {
   hearRevokes(revoked: RevokeListener): Promise<void> {
     return hearRevokesBy(this.#control, (request) => {
       const ids = revokedIds(request);
-      if (ids.length > 0) revoked(ids, terminates(request));
+      if (ids.length > 0 && request.method !== revokeUniqueCommand) revoked(ids, terminates(request));
     });
   }
 

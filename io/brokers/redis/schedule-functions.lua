@@ -1,7 +1,8 @@
 -- The data of the schedule, and the functions with which scripts change it. They define `prefix` first.
 --
 -- The keys, after `BrokerKeys.schedule`:
--- - `entries:<queue>`, a hash: a message's mark → the JSON `[name, list]`, a line break, and its text
+-- - `entries:<queue>`, a hash: a message's mark → the JSON `[name, list, cutoff]`, a line break, and its text. The optional
+--   cutoff is the millisecond up to which revokes of headers had ended when the message came here (`revokes/discards.lua`)
 -- - `due:<queue>`, a sorted set: the marks, by the millisecond at which each is due
 -- - `lent:<queue>`, a sorted set: the marks of messages on their way to RabbitMQ, by the time at which they are due again
 -- - `names`, a sorted set in the order of text: `<id>\n<copy>\n<mark>\n<queue>`, where the first two are JSON
@@ -34,7 +35,7 @@ local function read(queue, mark)
   if not entry then return end
   local at = string.find(entry, '\n', 1, true)
   local head = cjson.decode(string.sub(entry, 1, at - 1))
-  return string.sub(entry, at + 1), head[1], head[2]
+  return string.sub(entry, at + 1), head[1], head[2], head[3]
 end
 local function remove(queue, mark, name)
   local entries, due, lent = keysOf(queue)
@@ -56,7 +57,9 @@ local function put(queue, list, start, delayMs, text)
   local entries, due, lent = keysOf(queue)
   local mark = markFor(queue, start)
   local name = start .. '\n' .. mark .. '\n' .. queue
-  redis.call('HSET', entries, mark, cjson.encode({name, list}) .. '\n' .. text)
+  local cutoffMs = tonumber(redis.call('HGET', prefix .. 'REVOKE_CUTOFFS_KEY', 'headers\n' .. queue))
+  cutoffMs = cutoffMs and math.min(cutoffMs, math.floor(now) - REVOKED_MS)
+  redis.call('HSET', entries, mark, cjson.encode({name, list, cutoffMs}) .. '\n' .. text)
   redis.call('ZADD', names, 0, name)
   redis.call('ZADD', due, whole(now + delayMs), mark)
   -- The message may come back before its sender has confirmed it. The confirmation must not remove it then.

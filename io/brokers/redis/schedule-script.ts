@@ -1,5 +1,5 @@
 import { BrokerKeys, MAX_REVOKE_AGE_MS, MESSAGES_A_CALL } from '../broker-keys.ts';
-import { discardsLua, markRevokedLua, ringLua, scheduleFunctionsLua } from '../lua-scripts.ts';
+import { discardsLua, markRevokedLua, revokeParkedLua, scheduleFunctionsLua } from '../lua-scripts.ts';
 
 /** One call stops after about so many bytes. */
 const BYTES_A_CALL = 2 * 1024 * 1024;
@@ -23,8 +23,17 @@ const keys = new BrokerKeys('');
  * Two messages with the same id and the same `copy` are one. A message without a list belongs to RabbitMQ: `release` lends
  * it to the caller, who sends it and then calls `confirm`.
  */
-export const scheduleScript = `${ringLua}local prefix = ARGV[1]${scheduleFunctionsLua}${markRevokedLua}${discardsLua}
+export const scheduleScript = `${markRevokedLua}${revokeParkedLua}${discardsLua}local prefix = ARGV[1]${scheduleFunctionsLua}
 local operations = {}
+
+-- Call it before any other write: a server that is full lets a script go on once it has written.
+local function removeOldRevokes() redis.call('ZREMRANGEBYSCORE', revoked, '-inf', whole(now - ${MAX_REVOKE_AGE_MS})) end
+
+-- A message that leaves the schedule may be older than the cutoff of its queue, so a revoke of its headers becomes a mark.
+local function markIfRevoked(queue, text, cutoffMs)
+  local id = hasRevokedHeader({prefix = prefix, nowMs = now, cutoffMs = cutoffMs or 0}, text, queue) and taskIdIn(text)
+  if id then markRevoked(prefix, id, time, queue) end
+end
 
 local function limitRevokes()
   redis.call('ZREMRANGEBYRANK', revoked, 0, -${MOST_REVOKED + 1})
@@ -61,9 +70,11 @@ function operations.release()
   local left, bytes, receipt, loans, first = ${MESSAGES_A_CALL}, 0, whole(now + ${LENT_MS}), {}, math.huge
   local function move(queue, from, upTo)
     local _, due, lent = keysOf(queue)
+    local hasRevokes = redis.call('EXISTS', revoked) == 1
     for _, mark in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, left)) do
       if bytes > ${BYTES_A_CALL} then return end
-      local text, name, list = read(queue, mark)
+      local text, name, list, cutoffMs = read(queue, mark)
+      if text and hasRevokes then markIfRevoked(queue, text, cutoffMs) end
       left, bytes = left - 1, bytes + #(text or '')
       if list == '' then
         redis.call('ZREM', due, mark)
@@ -112,8 +123,10 @@ function operations.confirm()
   end
 end
 
--- The ids, which are stored. Their messages here are marked and due at once: only a worker can call errbacks and tell a chord.
+-- The ids, which are stored. Their scheduled and parked messages are marked and due at once: only a worker can call
+-- errbacks and tell a chord.
 function operations.revoke()
+  removeOldRevokes()
   -- The operator and every worker hear the same request. If it is long, one of them does the work.
   local request = base .. 'revoking:' .. redis.sha1hex(table.concat(ARGV, '\\n', 3))
   if #ARGV > 12 and not redis.call('SET', request, '', 'NX', 'PX', ${SPEAKER_MS}) then return end
@@ -121,16 +134,18 @@ function operations.revoke()
     redis.call('ZADD', revoked, whole(now), ARGV[i])
     for _, name in ipairs(named(cjson.encode(ARGV[i]))) do
       local mark, queue = placeIn(name)
-      markRevoked(prefix, ARGV[i], time)
+      markRevoked(prefix, ARGV[i], time, queue)
       redis.call('ZADD', (select(2, keysOf(queue))), 'XX', 0, mark)
       noteFirst(queue)
     end
   end
   limitRevokes()
+  revokeParked(prefix, {unpack(ARGV, 3)}, time)
 end
 
 -- The JSON of the argument of revoke_by_stamped_headers: values by the name of the stamp, or a list of 'name=value'.
 function operations.revokeStamps()
+  removeOldRevokes()
   local stamps = cjson.decode(ARGV[3])
   for name, values in pairs(type(stamps) == 'table' and stamps or {}) do
     if type(name) == 'number' then name, values = string.match(tostring(values), '^([^=]*)=([^=]*)') end

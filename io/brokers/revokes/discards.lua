@@ -3,12 +3,15 @@
 -- such a message counts for no limit.
 --
 -- The keys (`BrokerKeys`):
---   revoked            a sorted set: what clients have revoked, by the millisecond. A member is an id, or one of `stampMembers`
---   marked             a sorted set of ids, which workers of every version obey. Celery workers may also terminate a running
---                      task that is marked, so a revoke marks only messages that are known to wait (`mark-revoked.lua`)
---   idleQueues         a hash: the millisecond at which each queue last had no message, waiting or at a worker
---   discarded:<queue>  a sorted set: the revoked ids whose messages workers have taken, by the millisecond
--- The operator maintains the last two (`expire-revokes.lua`).
+--   revoked              a sorted set: what clients have revoked, by the millisecond. A member is an id, or stands for a
+--                        header: see `stampMembers` and `replacedCallMember`
+--   marked               a sorted set of ids, which workers of every version obey. Celery workers may also terminate a running
+--                        task that is marked, so a revoke marks only messages that are known to wait (`mark-revoked.lua`)
+--   revokeMarks:<queue>  a sorted set: the ids that a revoke has marked for messages of this queue, by the millisecond
+--   discarded:<queue>    a sorted set: the revoked ids whose messages workers have taken, by the millisecond
+--   revokeCutoffs        a hash: `<queue>` → a millisecond. No unmarked message of the queue is older than a revoke of its id
+--                        before that time. `headers\n<queue>` is the same for revokes of headers
+-- The operator maintains the last three (`expire-revokes.lua`).
 
 --include ../iso-time.lua
 
@@ -22,6 +25,9 @@ local function stampMembers(name, values)
   end
   return members
 end
+
+-- The member that stands for all tasks in the replacement of a unique call. Only the last of them has the call's id.
+local function replacedCallMember(id) return '\nreplaced ' .. id end
 
 -- The text may also be the entry of a book, which has the message first.
 local function headersIn(text)
@@ -44,22 +50,29 @@ local function taskIdIn(text)
 end
 
 -- A revoke holds for as long as in Celery's workers. After that it holds only for messages that may have waited all the
--- time: those of a queue that has not been idle since, and those that may come from the schedule.
-local function holdsRevoke(store, member, queue, wasScheduled)
+-- time. `cutoffField` is a field of `revokeCutoffs`. A message in the schedule has its own `store.cutoffMs` instead.
+local function holdsRevoke(store, member, cutoffField)
   local revokedMs = tonumber(redis.call('ZSCORE', store.prefix .. 'REVOKED_KEY', member))
   if not revokedMs or revokedMs < store.nowMs - MAX_REVOKE_AGE_MS then return false end
-  if revokedMs > store.nowMs - REVOKED_MS or wasScheduled then return true end
-  return revokedMs > (tonumber(redis.call('HGET', store.prefix .. 'IDLE_QUEUES_KEY', queue)) or 0)
+  if revokedMs > store.nowMs - REVOKED_MS then return true end
+  return revokedMs > (store.cutoffMs or tonumber(redis.call('HGET', store.prefix .. 'REVOKE_CUTOFFS_KEY', cutoffField)) or 0)
 end
 
-local function hasRevokedStamp(store, text, queue)
-  if not findValue(text, '"stamped_headers":', '^%s*%[%s*"') then return false end
-  local headers = headersIn(text)
-  if type(headers.stamped_headers) ~= 'table' or type(headers.stamps) ~= 'table' then return false end
-  for _, name in ipairs(headers.stamped_headers) do
-    for _, member in ipairs(stampMembers(name, headers.stamps[name])) do
-      if holdsRevoke(store, member, queue, type(headers.eta) == 'string') then return true end
+-- Whether the message has a revoked stamp, or is part of the replacement of a call that `revoke_unique` has revoked.
+local function hasRevokedHeader(store, text, queue)
+  local mayHave = findValue(text, '"stamped_headers":', '^%s*%[%s*"') or findValue(text, '"REPLACED_CALLS_HEADER":', '^%s*"')
+  if not mayHave then return false end
+  local function listIn(value) return type(value) == 'table' and value or {} end
+  local headers, cutoffField = headersIn(text), 'headers\n' .. queue
+  for _, name in ipairs(listIn(headers.stamped_headers)) do
+    for _, member in ipairs(stampMembers(name, listIn(headers.stamps)[name])) do
+      if holdsRevoke(store, member, cutoffField) then return true end
     end
+  end
+  local isJson, calls = pcall(cjson.decode, headers['REPLACED_CALLS_HEADER'])
+  for _, call in ipairs(listIn(isJson and calls)) do
+    local id = listIn(call)[2]
+    if type(id) == 'string' and holdsRevoke(store, replacedCallMember(id), cutoffField) then return true end
   end
   return false
 end
@@ -68,18 +81,20 @@ end
 local function isRevokedMessage(store, text, queue, id)
   id = id or taskIdIn(text)
   if id and store.hasMarks and redis.call('ZSCORE', store.prefix .. 'MARKED_KEY', id) then return true end
-  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedStamp(store, text, queue))
+  return store.hasRevokes and (id and holdsRevoke(store, id, queue) or hasRevokedHeader(store, text, queue))
 end
 
 -- Call it when a worker takes a revoked message, so that its id can be used again. A full server may refuse it.
 local function recordDiscard(store, text, queue)
   local key, id = store.prefix .. 'DISCARDED_KEY' .. queue, taskIdIn(text)
-  if not id or not redis.call('ZSCORE', store.prefix .. 'REVOKED_KEY', id) then return end
+  local isStored = id and (redis.call('ZSCORE', store.prefix .. 'REVOKED_KEY', id)
+    or redis.call('ZSCORE', store.prefix .. 'REVOKE_MARKS_KEY' .. queue, id))
+  if not isStored then return end
   redis.pcall('ZADD', key, string.format('%.0f', store.nowMs), id)
   redis.call('PEXPIRE', key, MAX_REVOKE_AGE_MS)
 end
 
--- `workerNowMs` is by the clock of the worker, which has the last word. So it never runs a message that counted for no limit.
+-- Uses the worker's clock, so the worker also sees the message as expired.
 local function hasExpired(text, workerNowMs)
   local expires = workerNowMs and findValue(text, '"expires":', '^%s*"([^"]*)"')
   local expiresMs = expires and isoTimeMs(expires)

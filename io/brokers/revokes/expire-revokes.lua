@@ -1,47 +1,124 @@
--- Removes the revokes that have done their work, so that their ids can be used again. `discards.lua` has the keys.
+-- Ends the revokes that have done their work, so that their ids and stamps can be used again. `discards.lua` has the keys.
 --
 -- A revoke is not removed when its message is taken: the worker may die, and more messages may have the same id. It goes
--- once the queue has been idle after that, or when Celery's workers would have forgotten it.
+-- once the queue has been idle after that, or when Celery's workers would have forgotten it. A message does not say when
+-- it was sent, so any other revoke ends for a queue only when the messages that may be older than it have left.
 --
--- ARGV: the prefix of the keys, then for each queue its name, and 1 if it was idle in the latest reading.
+-- ARGV: the prefix of the keys, then for each queue its name and its `QueueActivity` in the latest reading.
 -- Returns -1 if no revoke is stored, 1 if the script should be called again at once, and otherwise 0.
+
+--include discards.lua
+--include mark-revoked.lua
 
 -- The reading is taken to be at most this old.
 local READING_AGE_MS = 2000
 local BATCH_SIZE = 1000
 
 local prefix, time = ARGV[1], redis.call('TIME')
-local revoked, marked, idleQueues = prefix .. 'REVOKED_KEY', prefix .. 'MARKED_KEY', prefix .. 'IDLE_QUEUES_KEY'
+local revoked, marked, cutoffs = prefix .. 'REVOKED_KEY', prefix .. 'MARKED_KEY', prefix .. 'REVOKE_CUTOFFS_KEY'
 local nowMs, left = time[1] * 1000 + math.floor(time[2] / 1000), BATCH_SIZE
 local function digits(number) return string.format('%.0f', number) end
+local function linesKey(queue, name) return prefix .. 'LINES_KEY' .. queue .. '$' .. name end
+local function isParked(queue, id) return redis.call('HEXISTS', linesKey(queue, 'texts'), id) == 1 end
+local function cutoffOf(field) return tonumber(redis.call('HGET', cutoffs, field)) or 0 end
 
-local function removeDiscarded(queue, beforeMs)
-  local discarded = prefix .. 'DISCARDED_KEY' .. queue
-  local found = redis.call('ZRANGEBYSCORE', discarded, '-inf', digits(beforeMs), 'WITHSCORES', 'LIMIT', 0, left)
-  for at = 1, #found, 2 do
-    local id = found[at]
-    redis.call('ZREM', discarded, id)
-    -- The id may have been used and revoked again. But the operator and the workers store one revoke at different moments.
-    if (tonumber(redis.call('ZSCORE', revoked, id)) or 0) <= found[at + 1] + READING_AGE_MS then
-      redis.call('ZREM', revoked, id)
-      if (tonumber(redis.call('ZSCORE', marked, id)) or 0) % 1 ~= 0 then redis.call('ZREM', marked, id) end
-    end
-  end
+local function raiseCutoff(field, toMs)
+  if toMs > cutoffOf(field) then redis.call('HSET', cutoffs, field, digits(toMs)) end
+end
+
+-- Calls `visit` with the members of a sorted set up to a score, as far as the batch allows.
+local function eachBefore(key, beforeMs, visit)
+  local found = redis.call('ZRANGEBYSCORE', key, '-inf', digits(beforeMs), 'WITHSCORES', 'LIMIT', 0, math.max(0, left))
+  for at = 1, #found, 2 do visit(found[at], tonumber(found[at + 1])) end
   left = left - #found / 2
 end
 
-for at = 2, redis.call('EXISTS', revoked) == 1 and #ARGV or 0, 2 do
-  local queue, isIdle = ARGV[at], ARGV[at + 1] == '1'
-  removeDiscarded(queue, nowMs - (isIdle and READING_AGE_MS or REVOKED_MS))
-  if isIdle then redis.pcall('HSET', idleQueues, queue, digits(nowMs - READING_AGE_MS)) end
+-- Keeps the mark of a cancel, and that of a later revoke.
+local function unmark(queue, id, untilMs)
+  local seconds = tonumber(redis.call('ZSCORE', marked, id)) or 0
+  if seconds % 1 ~= 0 and math.floor(seconds) * 1000 > untilMs then return end
+  if seconds % 1 ~= 0 then redis.call('ZREM', marked, id) end
+  redis.call('ZREM', prefix .. 'REVOKE_MARKS_KEY' .. queue, id)
 end
 
+local function removeDiscarded(queue, beforeMs)
+  local discarded = prefix .. 'DISCARDED_KEY' .. queue
+  eachBefore(discarded, beforeMs, function(id, discardedMs)
+    -- The id may have been used and revoked again. But the operator and the workers store one revoke at different moments.
+    local untilMs = discardedMs + READING_AGE_MS
+    redis.call('ZREM', discarded, id)
+    unmark(queue, id, untilMs)
+    if (tonumber(redis.call('ZSCORE', revoked, id)) or 0) <= untilMs then redis.call('ZREM', revoked, id, replacedCallMember(id)) end
+  end)
+end
+
+-- No discard is recorded for a message that was purged, or that a worker of 0.4.0 has taken.
+local function removeOldMarks(queue)
+  local marks = prefix .. 'REVOKE_MARKS_KEY' .. queue
+  eachBefore(marks, math.min(cutoffOf(queue), nowMs - REVOKED_MS), function(id, markedMs)
+    if isParked(queue, id) then return markRevoked(prefix, id, time, queue) end
+    unmark(queue, id, markedMs)
+    redis.call('ZREM', marks, id)
+  end)
+end
+
+-- A parked message is found by its id, so it gets a mark instead of holding the cutoff back.
+local function raiseIdCutoff(queue, toMs)
+  if redis.call('EXISTS', linesKey(queue, 'texts')) == 1 then
+    local ending = redis.call('ZRANGEBYSCORE', revoked, '(' .. digits(cutoffOf(queue)), digits(toMs))
+    for _, id in ipairs(ending) do
+      if isParked(queue, id) then markRevoked(prefix, id, time, queue) end
+    end
+    left = left - #ending
+  end
+  raiseCutoff(queue, toMs)
+end
+
+-- The lowest number of arrival among the parked messages, of any priority. `open-lines.lua` has the scores.
+local function oldestArrival(queue)
+  local RANK, oldest, from = 2 ^ 44, math.huge, 0
+  while true do
+    local score = tonumber(redis.call('ZRANGEBYSCORE', linesKey(queue, 'order'), digits(from), '+inf', 'WITHSCORES', 'LIMIT', 0, 1)[2])
+    if not score then return oldest end
+    oldest, from = math.min(oldest, score % RANK), score - score % RANK + RANK
+  end
+end
+
+-- No index finds parked messages by a header. So a checkpoint keeps the wanted cutoff and the latest number of arrival,
+-- and takes effect when all messages up to that number have left. New rules number the messages anew, which voids it.
+local function raiseHeaderCutoff(queue, toMs)
+  local field, checkpointField, oldest = 'headers\n' .. queue, 'checkpoint\n' .. queue, oldestArrival(queue)
+  if oldest == math.huge then return raiseCutoff(field, toMs) end
+  local sorting, latest = unpack(redis.call('HMGET', linesKey(queue, 'state'), 'sorting', 'number'))
+  local wantedMs, number, sortedBy = string.match(redis.call('HGET', cutoffs, checkpointField) or '', '^(%d+) (%d+) (.*)')
+  if sortedBy == sorting and tonumber(number) <= tonumber(latest) then
+    if oldest <= tonumber(number) then return end
+    raiseCutoff(field, tonumber(wantedMs))
+  end
+  redis.call('HSET', cutoffs, checkpointField, digits(toMs) .. ' ' .. (latest or 0) .. ' ' .. (sorting or ''))
+end
+
+-- The removal comes first: a server that is full lets a script go on once it has written.
 redis.call('ZREMRANGEBYSCORE', revoked, '-inf', digits(nowMs - MAX_REVOKE_AGE_MS))
+
+for at = 2, redis.call('EXISTS', revoked) == 1 and #ARGV or 0, 2 do
+  if left <= 0 then break end
+  local queue, activity = ARGV[at], ARGV[at + 1]
+  removeDiscarded(queue, nowMs - (activity == 'Idle' and READING_AGE_MS or REVOKED_MS))
+  if activity ~= 'Backlog' then
+    -- A message that is at a worker may come back.
+    local toMs = nowMs - (activity == 'Idle' and READING_AGE_MS or REVOKED_MS)
+    raiseIdCutoff(queue, toMs)
+    raiseHeaderCutoff(queue, toMs)
+    removeOldMarks(queue)
+  end
+end
+
 local newestMs = redis.call('ZRANGE', revoked, -1, -1, 'WITHSCORES')[2]
 if not newestMs then
-  redis.call('DEL', idleQueues)
+  redis.call('DEL', cutoffs)
   return -1
 end
 -- Workers of 0.4.0 shorten the life of the key to three hours whenever they store a revoke.
-for _, key in ipairs({revoked, idleQueues}) do redis.call('PEXPIREAT', key, digits(newestMs + MAX_REVOKE_AGE_MS)) end
-return left == 0 and 1 or 0
+for _, key in ipairs({revoked, cutoffs}) do redis.call('PEXPIREAT', key, digits(newestMs + MAX_REVOKE_AGE_MS)) end
+return left <= 0 and 1 or 0

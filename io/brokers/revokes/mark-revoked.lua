@@ -1,7 +1,11 @@
--- Marks the id of a revoked message that is known to wait, so that workers of every version discard it. The half
--- second tells it from the mark of a cancel, which `expire-revokes.lua` must leave alone.
-local function markRevoked(prefix, id, time)
-  redis.call('ZREMRANGEBYSCORE', prefix .. 'MARKED_KEY', '-inf', time[1] - MARKED_SECONDS)
-  redis.call('ZADD', prefix .. 'MARKED_KEY', 'NX', time[1] .. '.5', id)
-  redis.call('EXPIRE', prefix .. 'MARKED_KEY', MARKED_SECONDS)
+-- Marks the id of a revoked message that is known to wait in a queue, so that workers of every version discard it.
+-- A score ending in .5 marks a revoke; a whole score marks a Workflow's cancel.
+local function markRevoked(prefix, id, time, queue)
+  local marked, ofQueue = prefix .. 'MARKED_KEY', prefix .. 'REVOKE_MARKS_KEY' .. queue
+  redis.call('ZREMRANGEBYSCORE', marked, '-inf', time[1] - MARKED_SECONDS)
+  local isCancelled = (tonumber(redis.call('ZSCORE', marked, id)) or 0.5) % 1 == 0
+  if not isCancelled then redis.call('ZADD', marked, time[1] .. '.5', id) end
+  redis.call('ZREMRANGEBYSCORE', ofQueue, '-inf', (time[1] - MARKED_SECONDS) .. '000')
+  redis.call('ZADD', ofQueue, time[1] .. '999', id)
+  for _, key in ipairs({marked, ofQueue}) do redis.call('EXPIRE', key, MARKED_SECONDS) end
 end

@@ -1,13 +1,13 @@
 /** The operator's side of the stored revokes. `discards.lua` has the keys, and checks them when a message is taken. */
 import type { Redis } from 'ioredis';
 import { revokedIds, revokedStamps, type ControlRequest } from '#core/celery/control-message.ts';
+import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { BrokerKeys } from '../broker-keys.ts';
 import { RedisLines, type RedisLinesOptions } from '../key-lines/redis-lines.ts';
 import { expireRevokesLua } from '../lua-scripts.ts';
 import { answered } from '../redis/answered.ts';
 import type { RedisSchedule } from '../redis/redis-schedule.ts';
-import type { OperatorSchedule } from '../schedule.ts';
+import type { OperatorSchedule, QueueActivity } from '../schedule.ts';
 
 const expire = redisScript(expireRevokesLua);
 
@@ -21,22 +21,20 @@ export function revokesOnRedis(
     storeRevoke: async (request: ControlRequest) => {
       const stamps = revokedStamps(request);
       if (stamps !== undefined) return schedule.revokeStamps(stamps);
-      const ids = revokedIds(request);
-      await schedule.revoke(ids);
-      for (const queue of await answered(client.smembers(new BrokerKeys(prefix).linedQueues)))
-        await lines.revoke(queue, ids);
+      if (request.method !== revokeUniqueCommand) return schedule.revoke(revokedIds(request));
+      // Workers get the same request, and terminate the survivor.
+      for (const id of revokedIds(request)) await schedule.revoke(await lines.revokeUnique(id));
     },
-    expireRevokes: (isIdleByQueue) => expireRevokes(client, prefix, isIdleByQueue),
+    expireRevokes: (activityByQueue) => expireRevokes(client, prefix, activityByQueue),
   };
 }
 
 async function expireRevokes(
   client: Redis,
   prefix: string,
-  isIdleByQueue: ReadonlyMap<string, boolean>,
+  activityByQueue: ReadonlyMap<string, QueueActivity>,
 ): Promise<'NoneLeft' | 'Done' | 'Unfinished'> {
-  const queues = [...isIdleByQueue].flatMap(([queue, isIdle]) => [queue, isIdle ? 1 : 0]);
-  const answer = await answered(expire.run(client, [], [prefix, ...queues]));
+  const answer = await answered(expire.run(client, [], [prefix, ...[...activityByQueue].flat()]));
   if (answer === -1) return 'NoneLeft';
   return answer === 1 ? 'Unfinished' : 'Done';
 }

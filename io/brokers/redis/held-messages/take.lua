@@ -166,7 +166,9 @@ end
 -- A message that will be discarded need not wait until the limits of its queue allow a task, unless the queue is paused.
 local function mayDiscardNext(list)
   local queue = list.queue
-  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or roomLeft() <= 0 or string.byte(queue.rule or '1') == 49 then return false end
+  if not (mayBeRevoked or queue.hasRate) or list.left <= 0 or roomLeft() <= 0 then return false end
+  -- The text of the rules (`rulesText`) begins with 1 if the queue is paused. A queue without rules has no limit to pass.
+  if not queue.rule or string.sub(queue.rule, 1, 1) == '1' then return false end
   return discardReason(queue, redis.call('LINDEX', list.key, -1) or '')
 end
 

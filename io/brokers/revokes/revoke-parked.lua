@@ -1,0 +1,21 @@
+-- The part of the schedule's script that revokes parked messages. That script defines `markRevoked` first.
+
+--include ../key-lines/open-lines.lua
+
+-- Marks the parked messages with these ids, and lets them pass all limits: only a worker can store their result and tell
+-- a chord.
+local function revokeParked(prefix, ids, time)
+  -- Further messages with the same id are recognised at their turn.
+  local MAX_NAMESAKES = 8
+  for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY')) do
+    local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
+    for _, id in ipairs(lines.count() > 0 and ids or {}) do
+      for _, mark in ipairs(lines.marksOf(id, MAX_NAMESAKES)) do
+        markRevoked(prefix, id, time, queue)
+        lines.expedite(mark, id)
+      end
+    end
+    if lines.expedited then ring(prefix .. 'BELL_KEY' .. queue) end
+    lines.close()
+  end
+end
