@@ -1,5 +1,5 @@
 // Reads a connection Secret, and returns the text that tells an app's clients how to connect.
-import { clientSettings } from '#core/connection/client-settings.ts';
+import { clientSettings, type ConnectionSecret } from '#core/connection/client-settings.ts';
 import { parseConnection } from '#core/connection/connection.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -14,9 +14,10 @@ interface Secret extends KubeObject {
 /** A Secret that cannot be read is no failure of the command that has just succeeded: the text then says why. */
 export async function readClientSettings(
   client: KubeClient,
-  { namespace, name }: { readonly namespace: string; readonly name: string },
+  wanted: Omit<ConnectionSecret, 'connection'>,
   kubectl: (args: string) => string,
 ): Promise<readonly string[]> {
+  const { namespace, name } = wanted;
   const unknown = (why: string): readonly string[] => [
     `Celery clients need the URLs and key prefixes of the Secret ${name} in namespace ${namespace}, ${why}: docs/operate/connections.md`,
   ];
@@ -28,7 +29,7 @@ export async function readClientSettings(
     );
     const parsed = parseConnection(Object.fromEntries(data));
     if (!parsed.ok) return unknown(`whose ${parsed.error.message}`);
-    return clientSettings({ namespace, name, connection: parsed.value }, kubectl);
+    return clientSettings({ ...wanted, connection: parsed.value }, kubectl);
   } catch (error) {
     if (!isKubeError(error)) throw error;
     return unknown(isKubeError(error, 'Forbidden') ? 'which you may not read' : 'which could not be read');

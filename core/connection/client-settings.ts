@@ -6,6 +6,8 @@ export interface ConnectionSecret {
   readonly namespace: string;
   readonly name: string;
   readonly connection: Connection;
+  /** The app's pools have `keep: [ResultBackend]`, so its clients take only the broker from the Secret. */
+  readonly hasOwnResultStore?: boolean;
 }
 
 /** For `kubectl port-forward`. It is not 6379, because a developer's machine often runs its own Redis. */
@@ -17,12 +19,16 @@ const urlVariables = [
   { variable: 'CELERY_RESULT_BACKEND', key: 'results' },
 ] as const;
 
+function urlVariablesFor({ hasOwnResultStore = false }: ConnectionSecret): readonly (typeof urlVariables)[number][] {
+  return urlVariables.filter(({ key }) => key === 'broker' || !hasOwnResultStore);
+}
+
 /** `kubectl` turns arguments into a whole command line, with the user's context. */
 export function clientSettings(secret: ConnectionSecret, kubectl: (args: string) => string): readonly string[] {
-  const { namespace, name, connection } = secret;
-  const options = transportOptions(connection);
+  const { namespace, name } = secret;
+  const options = transportOptions(secret);
   const optionsTitle = "In the app's Celery settings (in Django's, upper case and with the prefix CELERY_):";
-  const env = urlVariables.map(
+  const env = urlVariablesFor(secret).map(
     ({ variable, key }) => `- {name: ${variable}, valueFrom: {secretKeyRef: {name: ${name}, key: ${key}}}}`,
   );
   return [
@@ -30,7 +36,7 @@ export function clientSettings(secret: ConnectionSecret, kubectl: (args: string)
     ...section(optionsTitle, options),
     ...section(`In the env of a pod in namespace ${namespace}:`, env),
     ...section('Or in a shell on this machine:', shellCommands(secret, kubectl)),
-    ...caveats(connection).map((line) => `  ${line}`),
+    ...caveats(secret).map((line) => `  ${line}`),
   ];
 }
 
@@ -38,7 +44,7 @@ function section(title: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [`  ${title}`, ...lines.map((line) => `    ${line}`)];
 }
 
-function transportOptions(connection: Connection): readonly string[] {
+function transportOptions({ connection, hasOwnResultStore }: ConnectionSecret): readonly string[] {
   const { amqp, broker, results, keyPrefix, resultKeyPrefix, priorityLists } = connection;
   const ofRedisBroker = {
     global_keyprefix: keyPrefix,
@@ -50,7 +56,7 @@ function transportOptions(connection: Connection): readonly string[] {
   return [
     // With RabbitMQ, `broker` and `keyPrefix` describe the operator's own records in Redis.
     ...(amqp === undefined ? assignment('broker_transport_options', ofRedisBroker) : []),
-    ...assignment('result_backend_transport_options', ofResults),
+    ...(hasOwnResultStore ? [] : assignment('result_backend_transport_options', ofResults)),
   ];
 }
 
@@ -62,13 +68,11 @@ function assignment(setting: string, options: Readonly<Record<string, unknown>>)
   return entries.length === 0 ? [] : [`${setting} = {${entries.join(', ')}}`];
 }
 
-function shellCommands(
-  { namespace, name, connection }: ConnectionSecret,
-  kubectl: (args: string) => string,
-): readonly string[] {
+function shellCommands(secret: ConnectionSecret, kubectl: (args: string) => string): readonly string[] {
+  const { namespace, name, connection } = secret;
   const servers = { broker: connection.amqp ?? connection.broker, results: connection.results };
   const forwards: string[] = [];
-  const exports = urlVariables.map(({ variable, key }) => {
+  const exports = urlVariablesFor(secret).map(({ variable, key }) => {
     const read = kubectl(`get secret ${name} -n ${namespace} -o go-template='{{base64decode .data.${key}}}'`);
     const { host, port, tls } = servers[key];
     const [, service, serviceNamespace] = /^([\w-]+)\.([\w-]+)\.svc(?:\.[\w.-]*)?$/.exec(host) ?? [];
@@ -84,14 +88,17 @@ function shellCommands(
   return [...forwards.map(forward), ...exports];
 }
 
-function caveats({ broker, results, amqp, resultKeyPrefix }: Connection): readonly string[] {
-  const hasTls = (amqp ?? broker).tls || results.tls;
-  const hasSentinelLogin = (broker.sentinels ?? results.sentinels)?.password !== undefined;
+function caveats({ connection, hasOwnResultStore }: ConnectionSecret): readonly string[] {
+  const { broker, results, amqp, resultKeyPrefix } = connection;
+  const servers = [amqp ?? broker, ...(hasOwnResultStore ? [] : [results])];
+  const hasTls = servers.some(({ tls }) => tls);
+  const hasSentinelLogin = servers.some((server) => 'sentinels' in server && server.sentinels.password !== undefined);
+  const tlsSettings = hasOwnResultStore ? 'broker_use_ssl' : 'broker_use_ssl and redis_backend_use_ssl';
+  const aboutPrefix =
+    resultKeyPrefix === '' ? [] : ['Clients need Celery 5.3 or newer: older ones ignore the prefix of results.'];
   return [
-    ...(resultKeyPrefix === '' ? [] : ['Clients need Celery 5.3 or newer: older ones ignore the prefix of results.']),
-    ...(hasTls
-      ? ['For TLS, also set broker_use_ssl and redis_backend_use_ssl, with ca.crt if the Secret has it.']
-      : []),
+    ...(hasOwnResultStore ? ["Results stay in the app's own store, so keep its result settings."] : aboutPrefix),
+    ...(hasTls ? [`For TLS, also set ${tlsSettings}, with ca.crt if the Secret has it.`] : []),
     ...(hasSentinelLogin ? ["Also add sentinel_kwargs with the Secret's sentinelPassword to the options."] : []),
   ];
 }

@@ -13,7 +13,7 @@ import { readClientSettings } from '../read-client-settings.ts';
 import { inTypedContext } from '../typed-context.ts';
 import { appManifests, withoutSchedule } from './app-manifests.ts';
 import type { InitOptions } from './init-options.ts';
-import type { FoundApp } from './pool-passages.ts';
+import { keptOf, type FoundApp } from './pool-passages.ts';
 
 /** Its value is the name of the pool. `--apply` changes only objects that have the same. */
 const madeFor = 'arpeggio.dev/init';
@@ -52,7 +52,8 @@ export async function applyApp(call: Call, found: FoundApp, options: InitOptions
   // The comments above the first object are about the app as a whole.
   call.terminal.err(text.slice(0, text.search(/^apiVersion:/m)));
   const kubectl = (args: string): string => inTypedContext(call, { sentence: '', command: `kubectl ${args}` }).command;
-  const clients = await readClientSettings(client, { namespace, name: options.connection }, kubectl);
+  const hasOwnResultStore = keptOf(found).includes('ResultBackend');
+  const clients = await readClientSettings(client, { namespace, name: options.connection, hasOwnResultStore }, kubectl);
   for (const line of [...clients, ...wayOn(call, found)]) call.terminal.err(`${plainLine(line)}\n`);
   return outcomes.Succeeded;
 }

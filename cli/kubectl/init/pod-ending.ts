@@ -51,7 +51,8 @@ function descriptionIn(text: string): AppDescription | undefined {
 
 function judgeWaiting({ reason = '', message = reason }: Said): Ending | undefined {
   if (pullFailures.has(reason)) {
-    const wayOut = 'check its name and tag, and give --image-pull-secret for a private registry';
+    const wayOut =
+      'check its name and tag. On a local cluster, load it into the nodes first: npm run deploy -- --load-image NAME:TAG. For a private registry, give --image-pull-secret';
     return { is: 'Failed', says: `the cluster cannot pull the image (${message}); ${wayOut}` };
   }
   if (reason === 'CreateContainerConfigError')

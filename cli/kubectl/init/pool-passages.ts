@@ -91,7 +91,7 @@ const whyKept = {
   Home: "Home: Python finds its packages through the image's HOME.",
 } as const;
 
-function keptOf({ app, usesEntrypoint }: FoundApp): readonly (keyof typeof whyKept)[] {
+export function keptOf({ app, usesEntrypoint }: FoundApp): readonly (keyof typeof whyKept)[] {
   const hasOwnStore = !['', 'disabled', 'redis', 'rediss', 'sentinel'].includes(app.resultStore);
   const needed = { ResultBackend: hasOwnStore, Entrypoint: usesEntrypoint, Home: app.needsHome };
   return (['ResultBackend', 'Entrypoint', 'Home'] as const).filter((each) => needed[each]);

@@ -185,6 +185,11 @@ test.each([
   expect(() => optionsOf(options)).toThrow(says);
 });
 
+test('the advice on an image that cannot be pulled covers a local cluster and a private registry', () => {
+  const says: unknown = expect.stringMatching(/local cluster.*--load-image.*private registry.*--image-pull-secret/);
+  expect(judgeEnding({ waiting: { reason: 'ErrImagePull' } }, [])).toEqual({ is: 'Failed', says });
+});
+
 test('the advice on a refused file names the options of init', () => {
   const ways = (user: string, volume: string) =>
     `PermissionError; pools never run as root: ${user} 7, or ${volume}/logs`;
@@ -223,7 +228,10 @@ describe('init --apply', () => {
   /** The cluster has a TaskQueue `mail` with these labels. */
   async function applied(app: Partial<AppDescription>, labels: object) {
     const written: object[] = [];
+    const url = btoa('redis://redis.data.svc:6379/0');
     const answer = ({ method, path, body = '' }: KubeRequest): object | undefined => {
+      if (path.endsWith('/secrets/arpeggio'))
+        return { metadata: {}, data: { broker: url, results: url, resultKeyPrefix: btoa('b:') } };
       if (method === 'GET') return path.endsWith('/mail') ? { metadata: { labels } } : undefined;
       written.push(JSON.parse(body) as object);
       return { metadata: {} };
@@ -240,6 +248,16 @@ describe('init --apply', () => {
     expect(err).not.toContain('need the Secret');
     expect(err).toContain('a schedule, which this pool does not send');
     expect(err).toContain("Try: kubectl arpeggio call receipt --args '[]' -n ml");
+  });
+
+  test.each([
+    ['redis', true],
+    ['django-db', false],
+  ])('with results in %s, whether clients get result settings is %s', async (resultStore, isPrinted) => {
+    const { err } = await applied({ resultStore }, { 'arpeggio.dev/init': 'shop' });
+    expect(err).toContain('export CELERY_BROKER_URL');
+    for (const text of ['CELERY_RESULT_BACKEND', 'result_backend_transport_options', 'Celery 5.3'])
+      expect(err.includes(text), text).toBe(isPrinted);
   });
 
   test('suggests a call that fits the signature of its task', async () => {

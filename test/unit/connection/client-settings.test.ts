@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { clientSettings } from '#core/connection/client-settings.ts';
 import { parseConnection } from '#core/connection/connection.ts';
 
-function textFor(data: Record<string, string>): string {
+function textFor(data: Record<string, string>, hasOwnResultStore = false): string {
   const parsed = parseConnection(data);
   if (!parsed.ok) throw new Error(parsed.error.message);
-  const secret = { namespace: 'demo', name: 'shop', connection: parsed.value };
+  const secret = { namespace: 'demo', name: 'shop', connection: parsed.value, hasOwnResultStore };
   const text = clientSettings(secret, (args) => `kubectl ${args} --context=dev`).join('\n');
   expect(text).not.toContain('s3cret');
   return text;
@@ -51,4 +51,13 @@ test('Sentinels and priority lists are among the options', () => {
   expect(text).toContain('result_backend_transport_options = {"master_name": "main"}');
   expect(text).toContain('sentinel_kwargs');
   expect(text).not.toContain('port-forward');
+});
+
+test('an app with its own result store gets only the settings of the broker', () => {
+  const results = 'rediss://:s3cret@results.data.svc:6379/0';
+  const text = textFor({ broker: redis, results, keyPrefix: 'a:', resultKeyPrefix: 'b:' }, true);
+  expect(text).toContain('broker_transport_options = {"global_keyprefix": "a:"}');
+  expect(text.match(/CELERY_BROKER_URL/g)).toHaveLength(2);
+  expect(text).not.toMatch(/result_backend|5\.3|TLS/i);
+  expect(textFor({ broker: results, results }, true)).toContain('also set broker_use_ssl, with');
 });
