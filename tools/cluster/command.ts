@@ -51,9 +51,18 @@ export async function runCommand(
   args: readonly string[],
   options: CommandOptions = {},
 ): Promise<string> {
+  return (await runCommandWithLog(command, args, options)).stdout;
+}
+
+/** As `runCommand`, and also returns the standard error, for programs that log a failure and exit with 0. */
+export async function runCommandWithLog(
+  command: string,
+  args: readonly string[],
+  options: CommandOptions = {},
+): Promise<CommandOutcome> {
   const [startMs, { timeoutMs = defaultTimeoutMs }] = [performance.now(), options];
   const { code, stdout, stderr } = await tryCommand(command, args, options);
-  if (code === 0) return stdout;
+  if (code === 0) return { code, stdout, stderr };
   const said = (stderr.trim() === '' ? stdout : stderr).trim().slice(-2_000);
   if (code === null && performance.now() - startMs >= timeoutMs) {
     const output = said === '' ? '' : `. Its output until then, which may be unrelated:\n${said}`;

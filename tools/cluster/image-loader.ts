@@ -4,7 +4,7 @@ import { errorText } from '#core/base/error-text.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
-import { quoted, runCommand } from './command.ts';
+import { quoted, runCommand, runCommandWithLog, type CommandOutcome } from './command.ts';
 import type { Image } from './images.ts';
 import { say } from './progress.ts';
 
@@ -64,15 +64,31 @@ function k3dLoader(name: string): ImageLoader {
   return {
     target: `the k3d cluster ${name}`,
     check: () => runTool('k3d', ['cluster', 'list', name]),
-    load: ({ archive }) => runTool('k3d', ['image', 'import', archive, '--cluster', name]),
+    // k3d logs a failed import and exits with 0. Its `--mode direct` would not, but fails at random on closed streams.
+    load: async ({ archive }) => {
+      const { stderr } = await runToolWithLog('k3d', ['image', 'import', archive, '--cluster', name]);
+      const failure = /failed to (import images|copy image tar)[\s\S]*/.exec(stderr);
+      if (failure !== null) throw new Error(`k3d could not load ${archive}: ${failure[0].trim()}`);
+    },
   };
 }
 
 function minikubeLoader(profile: string): ImageLoader {
+  const listImages = (): Promise<string> => runTool('minikube', ['image', 'ls', '--profile', profile]);
   return {
     target: `the minikube profile ${profile}`,
-    check: () => runTool('minikube', ['image', 'ls', '--profile', profile]),
-    load: ({ archive }) => runTool('minikube', ['image', 'load', archive, '--profile', profile]),
+    check: listImages,
+    // minikube exits with 0 after a failed load. Its list of images is not proof enough: it merges those of all nodes,
+    // and may show an older image of the same name. So its log is checked too.
+    load: async ({ name, archive }) => {
+      const args = ['image', 'load', archive, '--profile', profile, '--alsologtostderr'];
+      const { stderr } = await runToolWithLog('minikube', args);
+      const failures = stderr.match(/Failed to load cached images.*|failed pushing to: \S.*/g);
+      if (failures !== null) throw new Error(`minikube could not load ${archive}: ${failures.join('\n')}`);
+      // An archive of the user's comes without a name. minikube lists short names with a registry.
+      if (name === '' || (await listImages()).split('\n').some((line) => `/${line}`.endsWith(`/${name}`))) return;
+      throw new Error(`minikube does not list ${name} after loading it; its log ends with:\n${stderr.slice(-2_000)}`);
+    },
   };
 }
 
@@ -123,8 +139,16 @@ export function loadCommand(template: string, { archive, name }: Image): string 
 }
 
 async function runTool(program: string, args: readonly string[], env: Record<string, string> = {}): Promise<string> {
+  return (await runToolWithLog(program, args, env)).stdout;
+}
+
+async function runToolWithLog(
+  program: string,
+  args: readonly string[],
+  env: Record<string, string> = {},
+): Promise<CommandOutcome> {
   try {
-    return await runCommand(program, args, { env });
+    return await runCommandWithLog(program, args, { env });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
     throw new Error(`the program ${program} is not on the PATH; it is needed to load images into this cluster`, {

@@ -52,7 +52,11 @@ test.each([
   {
     name: 'minikube',
     nodes: [node('dev', '', { 'minikube.k8s.io/name': 'dev' }), node('dev-m02')],
-    commands: ['minikube image ls --profile dev', 'minikube image load A --profile dev'],
+    commands: [
+      'minikube image ls --profile dev',
+      'minikube image load A --profile dev --alsologtostderr',
+      'minikube image ls --profile dev',
+    ],
   },
   {
     name: 'Docker Desktop with kubeadm',
@@ -70,7 +74,8 @@ test.each([
     ],
   },
 ])('$name is detected whatever its context is called', async ({ nodes, commands }) => {
-  for (const program of ['kind', 'k3d', 'minikube', 'docker']) install(program, 'echo dev; echo Docker Desktop');
+  for (const program of ['kind', 'k3d', 'minikube', 'docker'])
+    install(program, 'echo dev; echo Docker Desktop; echo docker.io/library/shop:1');
   const loader = detectImageLoader(nodes, 'renamed');
   await loader?.check();
   await loader?.load({ name: 'shop:1', archive });
@@ -95,4 +100,36 @@ test('the check names a missing tool, and one that does not see the cluster', as
   await expect(detectImageLoader(kind, '')?.check()).rejects.toThrow('does not list dev');
   install('docker', 'echo Ubuntu 24.04');
   await expect(detectImageLoader(desktop, '')?.check()).rejects.toThrow('docker context use desktop-linux');
+});
+
+const k3d = [node('k3d-dev-server-0', 'k3s://k3d-dev-server-0')];
+const minikube = [node('dev', '', { 'minikube.k8s.io/name': 'dev' })];
+const load = (nodes: readonly Node[], name = 'shop:1') => detectImageLoader(nodes, '')?.load({ name, archive });
+
+test.each(['failed to import images in node k3d-dev-server-0', 'failed to copy image tar A to tools node'])(
+  'a load fails if k3d exits with 0 and logs: %s',
+  async (line) => {
+    install('k3d', `echo "ERRO[0001] ${line}" >&2; echo Successfully imported`);
+    await expect(load(k3d)).rejects.toThrow(line);
+  },
+);
+
+test('a load succeeds if k3d only fails to clean up', async () => {
+  install('k3d', 'echo "ERRO[0001] failed to delete tools node" >&2');
+  await expect(load(k3d)).resolves.toBeUndefined();
+});
+
+test('a load fails if minikube exits with 0 and does not list the image', async () => {
+  install('minikube', 'echo docker.io/library/workshop:1; echo docker.io/library/shop:10');
+  await expect(load(minikube)).rejects.toThrow('minikube does not list shop:1');
+  await expect(load(minikube, '')).resolves.toBeUndefined();
+});
+
+test('a load fails if minikube lists the name and logs that a node failed', async () => {
+  // Older releases log this line after every load, with an empty list.
+  const logging = (failed: string): string => `echo docker.io/library/shop:1; echo "failed pushing to: ${failed}" >&2`;
+  install('minikube', logging(''));
+  await expect(load(minikube)).resolves.toBeUndefined();
+  install('minikube', logging('dev-m02'));
+  await expect(load(minikube)).rejects.toThrow('failed pushing to: dev-m02');
 });
