@@ -66,11 +66,19 @@ export async function startObjectStore(certificate?: TestCertificate): Promise<O
   process.once('exit', onExit);
   child.once('exit', endWithFile({ end: onExit }));
   const endpoint = `${certificate === undefined ? 'http' : 'https'}://127.0.0.1:${port}`;
+  const stop = async (): Promise<void> => {
+    process.removeListener('exit', onExit);
+    if (child.exitCode === null && child.kill('SIGKILL')) await once(child, 'exit');
+    for (const folder of [data, certificates]) rmSync(folder, { recursive: true, force: true });
+  };
   await until('the object store answers', 60_000, async () => {
     if (child.exitCode !== null) throw new Error(`minio has ended: ${said.join('').slice(-800)}`);
     // Without a client's certificate authority, an answer that cannot be trusted is one, too.
     const answer = await fetch(`${endpoint}/minio/health/ready`).catch((error: unknown) => error as Error);
     return answer instanceof Error ? /CERT|SIGNATURE/.test(JSON.stringify(answer.cause)) : answer.ok;
+  }).catch(async (error: unknown) => {
+    await stop();
+    throw error;
   });
   return {
     ...{ endpoint, bucket, accessKey, secretKey },
@@ -80,10 +88,6 @@ export async function startObjectStore(certificate?: TestCertificate): Promise<O
       valuesSecretKey: secretKey,
     },
     namesIn: (folder) => globSync('*', { cwd: join(data, bucket, 'team', folder) }),
-    stop: async () => {
-      process.removeListener('exit', onExit);
-      if (child.exitCode === null && child.kill('SIGKILL')) await once(child, 'exit');
-      for (const folder of [data, certificates]) rmSync(folder, { recursive: true, force: true });
-    },
+    stop,
   };
 }
