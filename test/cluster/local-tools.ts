@@ -15,10 +15,13 @@ const SHOP_IMAGE = 'shop:1';
 export function writeDocker(user: string, registry: string): void {
   writeFileSync(join(user, 'registries.conf'), `[[registry]]\nlocation = "${registry}"\ninsecure = true\n`);
   const folders = `--root ${user}/images --runroot ${user}/run --registries-conf ${user}/registries.conf`;
+  const architecture = process.arch === 'arm64' ? 'arm64' : 'amd64';
+  const inspected = JSON.stringify([{ Architecture: architecture, RepoTags: [SHOP_IMAGE] }]);
   const script = `#!/bin/sh
 engine() { BUILDAH_ISOLATION=chroot exec buildah --storage-driver vfs ${folders} "$@"; }
 case "$*" in
-  "image inspect "*" ${SHOP_IMAGE}") test -f ${user}/shop.tar && echo ${process.arch === 'arm64' ? 'arm64' : 'amd64'} ;;
+  "image inspect ${SHOP_IMAGE}") test -f ${user}/shop.tar && echo '${inspected}' ;;
+  "save --platform linux/${architecture} --output "*" ${SHOP_IMAGE}") ln -s ${user}/shop.tar "$5" ;;
   "save --output "*" ${SHOP_IMAGE}") ln -s ${user}/shop.tar "$3" ;;
   "save --output "*) engine push --quiet "$4" "docker-archive:$3:$4" ;;
   "load --input "*) engine pull --quiet "docker-archive:$3" ;;

@@ -6,6 +6,8 @@ import { resources } from '#io/kube/resource.ts';
 import { readClusterObject, readObject } from '#io/kube/verbs.ts';
 import { ARCHITECTURES, type Architecture } from '../../scripts/images/build-images.ts';
 import { nodeResource } from '../cluster/image-loader.ts';
+import { operatorContainerOf } from './chart-plan.ts';
+import { LOCAL_REPOSITORY } from './local-images.ts';
 
 /** As `kubeVersion` of the chart. */
 export const OLDEST_KUBERNETES = '1.31';
@@ -47,6 +49,22 @@ export async function absentNamespaces(client: KubeClient, names: readonly strin
   const unique = [...new Set(names)];
   const answers = await Promise.all(unique.map(isAbsent));
   return unique.filter((_, at) => answers[at] === true);
+}
+
+/**
+ * For an installation without a registry. If the running operator is from one, the user has probably forgotten it or has
+ * the wrong context: `ARPEGGIO_LOAD_IMAGE` makes any cluster look local, and its nodes could not pull the new images.
+ */
+export async function registryLacks(client: KubeClient, objects: readonly KubeObject[]): Promise<readonly string[]> {
+  const planned = objects.find((each) => operatorContainerOf([each]) !== undefined);
+  if (planned === undefined) return [];
+  const { namespace = '', name } = planned.metadata;
+  const installed = await unlessForbidden(readObject(client, resources.deployments, { namespace, name }));
+  const image = installed && operatorContainerOf([installed])?.image;
+  if (image === undefined || image.startsWith(`${LOCAL_REPOSITORY}/`)) return [];
+  return [
+    `a registry, because the installed operator has the image ${image}; check the context, and name your registry: npm run deploy -- REGISTRY. If this cluster is local and should run loaded images from now on, add --switch-to-local`,
+  ];
 }
 
 interface TrialServer extends KubeObject {

@@ -48,7 +48,7 @@ export async function deploy(request: Request, plan: Plan, scratch: string): Pro
 }
 
 async function deliverImages(
-  { registry = '', plainHttp, loadImage = [] }: Request,
+  { registry = '', plainHttp }: Request,
   { local }: Plan,
   images: Readonly<Record<'operator' | 'worker', Image>>,
   scratch: string,
@@ -61,7 +61,7 @@ async function deliverImages(
     return;
   }
   await step('load the images into the nodes', () => loadOwnImages(local, images, scratch));
-  for (const name of loadImage) await step(`load ${name}`, () => loadAppImage(local, name, scratch));
+  for (const image of local.appImages) await step(`load ${image.name}`, () => loadAppImage(local, image, scratch));
 }
 
 /** `--plain-http` is about the user's registry. The login for a mirror elsewhere must not go without TLS. */

@@ -1,10 +1,12 @@
 // The images of `npm run deploy` on a local cluster: ours and those of `--load-image` are loaded into the nodes.
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { version } from '#cli/version.ts';
 import { errorText } from '#core/base/error-text.ts';
 import type { Architecture } from '../../scripts/images/build-images.ts';
 import { writeDockerArchive } from '../../scripts/images/docker-archive.ts';
 import type { Image } from '../../scripts/images/image-layout.ts';
+import { parseImageName } from '../../scripts/images/image-name.ts';
 import { runCommand, tryCommand } from '../cluster/command.ts';
 import type { ImageLoader } from '../cluster/image-loader.ts';
 
@@ -18,6 +20,15 @@ export interface LocalDelivery {
   readonly loader: ImageLoader;
   /** Has the images of `--load-image`, and gets the worker image to build on. Undefined if none answers. */
   readonly engine: Engine | undefined;
+  readonly appImages: readonly AppImage[];
+}
+
+/** An image of `--load-image`. */
+export interface AppImage {
+  /** The name that the engine and the nodes know, which may differ from the typed one. */
+  readonly name: string;
+  /** The architectures to try to export, best first. */
+  readonly architectures: readonly string[];
 }
 
 /**
@@ -36,17 +47,30 @@ export async function findEngine(): Promise<Engine | undefined> {
   return undefined;
 }
 
-/** Rejects unless the engine has the image. Resolves to a warning if the nodes could only emulate its architecture. */
-export async function checkAppImage(
+/** Rejects unless the engine has the image. Warns if pods need another name for it, or could only emulate it. */
+export async function findAppImage(
   engine: Engine | undefined,
-  name: string,
+  typed: string,
   nodes: Architecture,
-): Promise<string | undefined> {
+  say: (line: string) => void,
+): Promise<AppImage> {
   if (engine === undefined) throw new Error('--load-image needs Docker or Podman, and neither answers; start one');
-  const { code, stdout } = await tryCommand(engine, ['image', 'inspect', '--format', '{{.Architecture}}', name]);
-  if (code !== 0) throw new Error(`${engine} has no image ${name} for --load-image; build or pull it first`);
-  if (stdout.trim() === nodes) return undefined;
-  return `${name} is for ${stdout.trim()} and the nodes are ${nodes}; if its pods fail, build it with --platform linux/${nodes}`;
+  const { code, stdout } = await tryCommand(engine, ['image', 'inspect', typed]);
+  if (code !== 0) throw new Error(`${engine} has no image ${typed} for --load-image; build or pull it first`);
+  const [inspected] = JSON.parse(stdout) as [{ readonly Architecture?: string; readonly RepoTags: readonly string[] }];
+  // Docker's containerd store gives no architecture for a multi-platform image that lacks this machine's platform.
+  const { Architecture: architecture = '', RepoTags: tags } = inspected;
+  const sameName = tags.find((tag) => isDeepStrictEqual(parseImageName(tag), parseImageName(typed)));
+  // Podman completes a short name, for a built image with localhost/. Kubernetes would complete it with docker.io/.
+  const name = sameName ?? tags.find((tag) => tag.endsWith(`/${typed}`));
+  if (name === undefined)
+    throw new Error(`${engine} knows ${typed} only as ${tags.join(', ')}; give --load-image the full name`);
+  if (sameName === undefined) say(`Warning:    ${typed} is loaded as ${name}; use that name with init and in pools`);
+  if (architecture === nodes || architecture === '') return { name, architectures: [nodes] };
+  say(
+    `Warning:    ${name} is for ${architecture} and the nodes are ${nodes}; if its pods fail, build it with --platform linux/${nodes}`,
+  );
+  return { name, architectures: [nodes, architecture] };
 }
 
 /** `folder` takes the archives. */
@@ -69,8 +93,27 @@ export async function loadOwnImages(
   }
 }
 
-export async function loadAppImage({ loader, engine }: LocalDelivery, name: string, folder: string): Promise<void> {
-  const archive = join(folder, `app-${name.replaceAll(/\W/g, '_')}.tar`);
-  await runCommand(engine ?? 'docker', ['save', '--output', archive, name]);
-  await loader.load({ name, archive });
+export async function loadAppImage(local: LocalDelivery, image: AppImage, folder: string): Promise<void> {
+  const archive = join(folder, `app-${image.name.replaceAll(/\W/g, '_')}.tar`);
+  await saveImage(local.engine ?? 'docker', image, archive);
+  await local.loader.load({ name: image.name, archive });
+}
+
+/**
+ * Without `--platform`, Docker's containerd store exports the index of a pulled image with platforms whose content it
+ * lacks, and the nodes refuse that archive. Podman and Docker before 28 do not have the option.
+ */
+async function saveImage(engine: Engine, { name, architectures }: AppImage, archive: string): Promise<void> {
+  for (const architecture of engine === 'docker' ? architectures : []) {
+    const { code } = await tryCommand(engine, [
+      'save',
+      '--platform',
+      `linux/${architecture}`,
+      '--output',
+      archive,
+      name,
+    ]);
+    if (code === 0) return;
+  }
+  await runCommand(engine, ['save', '--output', archive, name]);
 }

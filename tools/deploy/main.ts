@@ -14,12 +14,13 @@ import { LOCAL_REPOSITORY } from './local-images.ts';
 import { preflight, type Plan } from './preflight.ts';
 import { readRequest, type Request } from './request.ts';
 
-function planText({ registry = LOCAL_REPOSITORY, loadImage, release, namespace, redis }: Request, plan: Plan): string {
+function planText({ registry = LOCAL_REPOSITORY, release, namespace, redis }: Request, plan: Plan): string {
   const { architectures, chart, helm, local, pluginFolder } = plan;
   const how = chart.isUpgrade ? 'is upgraded and keeps its values' : 'is new';
+  const appImages = local?.appImages.map(({ name }) => name).join(', ');
   return [
     `Images:     ${registry}/operator and ${registry}/worker, ${version()} for ${architectures.join(' and ')}`,
-    local && `            loaded into ${local.loader.target}${loadImage ? `, with ${loadImage.join(', ')}` : ''}`,
+    local && `            loaded into ${local.loader.target}${appImages ? `, with ${appImages}` : ''}`,
     `Release:    ${release} in namespace ${namespace} ${how} (Helm ${helm.version})`,
     chart.ownWorkerImage && `            workerImage stays ${chart.ownWorkerImage}`,
     redis && `Redis:      for trying out, with a connection in ${redis.join(', ')}`,
@@ -29,8 +30,9 @@ function planText({ registry = LOCAL_REPOSITORY, loadImage, release, namespace, 
     .join('\n');
 }
 
-async function nextSteps(request: Request, { chart, cluster }: Plan): Promise<string> {
-  const { registry = LOCAL_REPOSITORY, redis, loadImage: [image = 'IMAGE'] = [], context, kubeconfig } = request;
+async function nextSteps(request: Request, { chart, cluster, local }: Plan): Promise<string> {
+  const { registry = LOCAL_REPOSITORY, redis, context, kubeconfig } = request;
+  const image = local?.appImages[0]?.name ?? 'IMAGE';
   const [namespace, ...otherNamespaces] = redis ?? connectedIn(chart.objects);
   const flags = Object.entries({ context, kubeconfig }).flatMap(([name, value]) =>
     value === undefined ? [] : [`--${name}=${shellWord(value)}`],

@@ -12,13 +12,14 @@ import { nothingEarlier, operatorContainerOf, planChart, readEarlier, type Chart
 import {
   absentNamespaces,
   architecturesOfNodes,
+  registryLacks,
   storageLacks,
   unlessForbidden,
   versionLacks,
   versionOf,
 } from './cluster-needs.ts';
 import { Helm } from './helm.ts';
-import { checkAppImage, findEngine, type LocalDelivery } from './local-images.ts';
+import { findAppImage, findEngine, type AppImage, type LocalDelivery } from './local-images.ts';
 import { rightLacks } from './needed-rights.ts';
 import { pluginFolderOf } from './plugin.ts';
 import type { Request } from './request.ts';
@@ -110,6 +111,7 @@ async function checkLocal(
     );
   });
   if (loader === undefined) return undefined;
+  if (!request.switchToLocal) await lacks.add(() => registryLacks(client, objects));
   const [engine] = await Promise.all([findEngine(), lacks.attempt(() => loader.check())]);
   if (operatorContainerOf(objects)?.imagePullPolicy === 'Always')
     lacks.sentences.push(
@@ -117,11 +119,12 @@ async function checkLocal(
     );
   const architecture = await lacks.attempt(() => loadedArchitecture(client, request));
   if (architecture === undefined) return undefined;
+  const appImages: AppImage[] = [];
   for (const name of request.loadImage ?? []) {
-    const warning = await lacks.attempt(() => checkAppImage(engine, name, architecture));
-    if (warning !== undefined) say(`Warning:    ${warning}`);
+    const image = await lacks.attempt(() => findAppImage(engine, name, architecture, say));
+    if (image !== undefined) appImages.push(image);
   }
-  return { loader, engine };
+  return { loader, engine, appImages };
 }
 
 /** An archive holds one architecture. It is that of the nodes, whatever this machine or its Node has. */

@@ -8,6 +8,8 @@ export interface Request {
   readonly registry: string | undefined;
   /** Images of the user's Docker or Podman that are also loaded into a local cluster. */
   readonly loadImage?: readonly string[];
+  /** Load the images even if the installed operator's image is from a registry. */
+  readonly switchToLocal?: true;
   /** Namespaces that get a connection to the trial Redis. */
   readonly redis?: readonly string[];
   readonly plugin?: true;
@@ -47,6 +49,7 @@ export function readRequest(words: readonly string[], output: OutputConfiguratio
     )
     .option('--redis <namespaces>', 'add the trial Redis, with a connection in these namespaces: a,b', addNamespaces)
     .option('--load-image <name>', "also load your app's image into a local cluster; may be repeated", addImage)
+    .option('--switch-to-local', 'replace an installation from a registry with images loaded into the nodes')
     .option('--plugin', 'install kubectl arpeggio into a folder of your PATH')
     .addOption(new Option('--plugin-folder <folder>', 'install it into this folder').implies({ plugin: true }))
     .option('--check', 'only say what is missing, and what would be done')
@@ -74,6 +77,8 @@ export function readRequest(words: readonly string[], output: OutputConfiguratio
   const options = program.opts<Omit<Request, 'registry' | 'helmValues'>>();
   if (registry !== undefined && options.loadImage !== undefined)
     program.error('error: --load-image is for a local cluster; leave out the registry, or push your image to it');
+  if (registry !== undefined && options.switchToLocal)
+    program.error('error: --switch-to-local installs without a registry; leave out one of the two');
   return { ...options, registry, helmValues };
 }
 

@@ -169,9 +169,12 @@ test(
   },
 );
 
-test('a release from a registry moves to loaded images', patience, async () => {
+test('a release from a registry moves to loaded images only with --switch-to-local', patience, async () => {
   vi.stubEnv('ARPEGGIO_LOAD_IMAGE', 'true {archive}');
-  await deployAs(4, 5, ['--architectures=amd64']);
+  await expect(deployAs(4, 5, ['--architectures=amd64'])).rejects.toThrow(
+    `a registry, because the installed operator has the image ${open.host}/arpeggio/operator`,
+  );
+  await deployAs(4, 5, ['--architectures=amd64', '--switch-to-local']);
   const operator = await run(
     'kubectl get deployment -n arpeggio-system -l app.kubernetes.io/component=operator -o yaml',
   );

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
+import type { KubeClient } from '#io/kube/client.ts';
+import { KubeError } from '#io/kube/kube-error.ts';
 import { imageValues, planChart } from '../../../tools/deploy/chart-plan.ts';
+import { registryLacks } from '../../../tools/deploy/cluster-needs.ts';
 import { baseOptionsOf } from '../../../tools/deploy/deploy.ts';
 import type { Helm } from '../../../tools/deploy/helm.ts';
 import { readRequest } from '../../../tools/deploy/request.ts';
@@ -48,4 +51,22 @@ test.each(['docker.io', 'docker.io/you/arpeggio', 'index.docker.io/you/arpeggio'
 
 test('Docker Hub takes the name of an account', () => {
   expect(requestOf('docker.io/you').registry).toBe('docker.io/you');
+});
+
+test.each([
+  { installed: undefined, isRefused: false },
+  { installed: 'localhost/arpeggio/operator:0.5.0-abc', isRefused: false },
+  { installed: 'localhost:5000/arpeggio/operator@sha256:1', isRefused: true },
+  { installed: 'ghcr.io/arpeggio-dev/operator:0.4.0', isRefused: true },
+])('whether loaded images are refused over $installed is $isRefused', async ({ installed, isRefused }) => {
+  const operator = (image: string) => ({
+    metadata: { name: 'arpeggio', namespace: 'system' },
+    spec: { template: { spec: { containers: [{ image, env: [{ name: 'ARPEGGIO_WORKER_IMAGE', value: 'w' }] }] } } },
+  });
+  const call = () =>
+    installed === undefined
+      ? Promise.reject(new KubeError('NotFound', 'arpeggio'))
+      : Promise.resolve(JSON.stringify(operator(installed)));
+  const lacks = await registryLacks({ call } as unknown as KubeClient, [operator('planned.example/operator:1')]);
+  expect(lacks).toEqual(isRefused ? [expect.stringMatching(`${installed}.*REGISTRY.*--switch-to-local`)] : []);
 });

@@ -19,6 +19,7 @@ test.each([
   ['--load-image shop', 'with a tag'],
   ['--load-image localhost:5000/shop', 'with a tag'],
   ['--load-image shop:latest', 'always pull the tag latest'],
+  ['r.example --switch-to-local', 'leave out one of the two'],
   ['r.example --load-image shop:1', 'leave out the registry'],
   ['https://r.example/a', 'without https://'],
   ['r.example/a:1', 'without a tag'],
