@@ -63,7 +63,9 @@ test.for(['Celery', 'TypeScript'] as const)(
       interval: 200,
     });
     let kill = (): Promise<unknown> => Promise.resolve();
-    onTestFinished(async () => void (await kill()));
+    onTestFinished(async () => {
+      await kill();
+    });
     const wake = async () => (kill = await start(runtime, queue));
     const prefixes = { keyPrefix: '', brokerPrefix: booksPrefix('', rabbit.address) };
     await runTable({ runtime, queue, urls, redis: server.client(), ...prefixes, wake, kill: () => kill().then(wake) });
