@@ -7,6 +7,7 @@ import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryConsumer } from '#io/brokers/memory/memory-consumer.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
+import type { ControlPorts } from '#worker/control/controlled-worker.ts';
 import { scheduled } from '#worker/control/inspect-tasks.ts';
 import { registered } from '#worker/control/inspect-worker.ts';
 import { InlineRunner } from '#worker/runtime/inline-runner.ts';
@@ -106,8 +107,9 @@ describe('a task with a rate limit', () => {
     await pool.send('limited', 3);
     const request = { method: '', arguments: {} } as unknown as ControlRequest;
     const nowMs = pool.clock.nowMs();
-    expect(registered(request, worker, pool.clock)).toEqual(['free', 'limited [rate_limit=6/m]', 'sleeps']);
-    expect(await scheduled(request, worker, pool.clock)).toMatchObject([
+    const ports = { nowMs: () => nowMs } as ControlPorts;
+    expect(registered(request, worker, ports)).toEqual(['free', 'limited [rate_limit=6/m]', 'sleeps']);
+    expect(await scheduled(request, worker, ports)).toMatchObject([
       { eta: isoOf(nowMs + 10_000), request: { id: 'limited1' } },
       { eta: isoOf(nowMs + 20_000), request: { id: 'limited2' } },
     ]);

@@ -37,5 +37,7 @@ test.each([
   ['nothing after it was revoked', stored('PROGRESS', 4), stored('REVOKED'), []],
 ])('a merged call gets %s', (_name, survivor, text, expected) => {
   const copies = stateCopiesOf({ id: 'one', text: survivor }, [{ id: 'two', text, isRevoked: false }], 0);
-  expect(copies.map((copy) => Object.values(JSON.parse(copy.text) as Record<string, unknown>).slice(0, 2))).toEqual(expected);
+  expect(copies.map((copy) => Object.values(JSON.parse(copy.text) as Record<string, unknown>).slice(0, 2))).toEqual(
+    expected,
+  );
 });
