@@ -11,9 +11,16 @@ import { openConnectionLab, type ConnectionLab } from '../released/connection-la
 import { namespace, pathOf } from '../released/connections.ts';
 import * as format3 from '../released/format-3-lab.ts';
 import { importOfWheel, runWithClient } from '../released/installed-clients.ts';
-import { loadFormat3, type LoadedFormat3 } from '../released/load-format-3.ts';
+import { loadConnections, type LoadedConnections } from '../released/load-connections.ts';
 import { releasesSince } from '../released/releases.ts';
-import { listedByDataApi, shownObject, type Shown } from '../released/shown-by-data-api.ts';
+import {
+  allShown,
+  listedByDataApi,
+  shownObject,
+  withoutFields,
+  type AllShown,
+  type Shown,
+} from '../released/shown-by-data-api.ts';
 import { readVolume } from '../released/value-files.ts';
 import { BeatLab } from '../support/beat-pod.ts';
 import { operatorName } from '../support/chart.ts';
@@ -48,29 +55,27 @@ const passing: Readonly<Record<string, readonly string[]>> = {
   ...Object.fromEntries(format3.charts.map((chart) => [chart, ['at']])),
 };
 
-function lasting(kind: string, objects: readonly Shown[] = []): unknown {
+function lasting(kind: string, objects: readonly Shown[] = []): object {
   const stopped = objects.map((each) => (each['state'] === 'Running' ? { ...each, runSeconds: undefined } : each));
-  return JSON.parse(
-    JSON.stringify(stopped, (key, value: unknown) => (passing[kind]?.includes(key) ? undefined : value)),
-  );
+  return withoutFields(stopped, passing[kind]);
 }
 
 describe.each(releasesSince(3))('after $version', ({ commit }) => {
   const rabbit = rabbitOfFile();
   let lab: ConnectionLab;
-  let loaded: LoadedFormat3;
+  let loaded: LoadedConnections;
   let operator: RunningOperator;
   let dataApi: RunningDataApi;
-  let shownAtFirst: format3.AllShown;
+  let shownAtFirst: AllShown;
   let firstLease: LeaseObject;
 
   beforeAll(async () => {
     lab = await openConnectionLab(await openWorkflowLab(namespace), rabbit);
-    loaded = await loadFormat3(lab, commit);
+    loaded = await loadConnections(lab, `${commit}/format-3`, format3.scheduleSeconds);
     const lost = `arp:r:${await lab.uidOf('nested-lost')}:`;
     expect(await callRedis(lab.redis.url, 'DEL', `${lost}h`, `${lost}s`)).toBe(2);
     dataApi = await startTestDataApi(lab.cluster, '127.7.3.2');
-    shownAtFirst = await format3.allShown(lab);
+    shownAtFirst = await allShown(lab, format3.shownPaths);
     const { metadata } = (await lab.cluster.api.expect('GET', format3.leasePath)) as LeaseObject;
     operator = await startTestOperator(lab.chart);
     firstLease = await leaseAfter(metadata.resourceVersion);
@@ -109,9 +114,9 @@ describe.each(releasesSince(3))('after $version', ({ commit }) => {
   const waitingIds = async (): Promise<readonly unknown[]> =>
     (await listedByDataApi(lab, 'queuedtasks')).map(({ taskId }) => taskId);
 
-  test.each([...format3.listedKinds, ...format3.charts])('the data API shows all that it showed of %s', (kind) => {
+  test.each(format3.shownPaths)('the data API shows all that it showed of %s', (kind) => {
     expect(loaded.shown[kind]).not.toHaveLength(0);
-    expect(lasting(kind, shownAtFirst[kind])).toMatchObject(lasting(kind, loaded.shown[kind]) as object);
+    expect(lasting(kind, shownAtFirst[kind])).toMatchObject(lasting(kind, loaded.shown[kind]));
   });
 
   test('the operator joins those in the Lease, and takes their namespaces only when they stay silent', async () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { runPython } from '../support/celery.ts';
-import type { WorkerProcess } from '../support/worker-process.ts';
+import type { WorkerOptions, WorkerProcess } from '../support/worker-process.ts';
 import type { WorkflowLab } from '../support/workflow-lab.ts';
 import { createConnection, namespace, pathOf, type ConnectionKeys } from './connections.ts';
 import { virtualHost, type VirtualHost } from './rabbit-text.ts';
@@ -15,6 +15,11 @@ export const databases = { arpeggio: 0, bucket: 1, volume: 2, redis: 3, rabbit: 
 
 export type ConnectionName = keyof typeof databases;
 
+interface ServeOptions extends Partial<Pick<WorkerOptions, 'main' | 'tasks'>> {
+  /** Default: the UID of the pod. */
+  readonly podName?: string;
+}
+
 /** A lab with connections of every kind. The recorder and the test use the same. */
 export interface ConnectionLab extends WorkflowLab {
   readonly rabbit: VirtualHost;
@@ -23,7 +28,7 @@ export interface ConnectionLab extends WorkflowLab {
   /** The metadata of the Secrets, by name. */
   readonly secrets: ReadonlyMap<string, Awaited<ReturnType<typeof createConnection>>>;
   /** Starts a TypeScript worker. `stop` ends it. */
-  serve(connection: ConnectionName, queues: string, podUid: string, podName?: string): Promise<WorkerProcess>;
+  serve(connection: ConnectionName, queues: string, podUid: string, options?: ServeOptions): Promise<WorkerProcess>;
   /** Runs Python in a Celery client, and returns what it prints. */
   client(connection: ConnectionName, source: string): Promise<string>;
   change(kind: ResourceKind, name: string, spec: object): Promise<void>;
@@ -43,11 +48,11 @@ export async function openConnectionLab(
   const workers: WorkerProcess[] = [];
   return {
     ...{ ...lab, rabbit, volume, connections, secrets },
-    serve: async (connection, queues, podUid, podName = podUid) => {
+    serve: async (connection, queues, podUid, { podName = podUid, ...program } = {}) => {
       const keys = connections[connection];
       const pod = { ARPEGGIO_POD_NAME: podName, ARPEGGIO_POD_NAMESPACE: namespace };
       const env = { ...variablesOf(keys), ARPEGGIO_VALUES_PATH: volume, ...pod };
-      const worker = await lab.startWorker({ url: keys.broker, queues, podUid, env });
+      const worker = await lab.startWorker({ url: keys.broker, queues, podUid, env, ...program });
       workers.push(worker);
       return worker;
     },

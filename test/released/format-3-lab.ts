@@ -5,7 +5,6 @@ import { operatorName, operatorNamespace } from '../support/chart.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 import { podOf } from './celery-container.ts';
 import { booksOf, type ConnectionLab } from './connection-lab.ts';
-import { shownByDataApi, shownObject, type Shown } from './shown-by-data-api.ts';
 
 /** What the recorder of the folder `format-3` and its test have in common. */
 
@@ -23,25 +22,18 @@ export const runIds = {
 export const leasePath = `/apis/coordination.k8s.io/v1/namespaces/${operatorNamespace}/leases/${operatorName}`;
 export const queuesPath = `/api/v1/namespaces/${operatorNamespace}/configmaps/${operatorName}-queues`;
 
-export const listedKinds = [
-  ...['canvasruns', 'taskattempts', 'taskfailures', 'tasksummaries', 'taskworkers', 'queuedtasks', 'deadletters'],
-  ...['cacheentries', 'poolcosts', 'pastworkflows'],
-];
 export const charts = ['queuetrends/gpu', 'pooltrends/gpu'];
 
-/** By the entries of `listedKinds` and `charts`. */
-export type AllShown = Readonly<Record<string, readonly Shown[]>>;
-
-export async function allShown(lab: ConnectionLab): Promise<AllShown> {
-  const lists = listedKinds.map(async (plural) => [plural, await shownByDataApi(lab, plural)] as const);
-  const single = charts.map(async (path) => [path, [await shownObject(lab, path)]] as const);
-  return Object.fromEntries(await Promise.all([...lists, ...single]));
-}
+/** What the data API is asked for. */
+export const shownPaths = [
+  ...['canvasruns', 'taskattempts', 'taskfailures', 'tasksummaries', 'taskworkers', 'queuedtasks', 'deadletters'],
+  ...['cacheentries', 'poolcosts', 'pastworkflows', ...charts],
+];
 
 /** Starts the worker of the pod of the pool `gpu`, whose attempts and costs the operator counts. */
 export async function serveAsPod(lab: ConnectionLab, queues: string): Promise<WorkerProcess> {
   const { uid, name } = (await podOf(lab.cluster.api, 'gpu')).metadata;
-  return lab.serve('arpeggio', queues, uid, name);
+  return lab.serve('arpeggio', queues, uid, { podName: name });
 }
 
 /** The beats of the pool `timed`, which send to RabbitMQ. `Beats` says of which release they are. */

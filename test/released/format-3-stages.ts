@@ -19,17 +19,17 @@ import { listedByDataApi, shownObject } from './shown-by-data-api.ts';
 
 const patience = 120_000;
 const later = (name: string) => ({ task: 'gate', args: [name], queue: 'later' });
-const waitsAfter =
+export const waitsAfter =
   (tasks: number) =>
   ({ done = 0, steps = [] }: WorkflowStatus): boolean =>
     done === tasks && steps.some(({ state }) => state === 'Queued');
 
-async function begin(lab: ConnectionLab, name: string, spec: object, stands = waitsAfter(0)): Promise<void> {
+export async function begin(lab: ConnectionLab, name: string, spec: object, stands = waitsAfter(0)): Promise<void> {
   await lab.space.create('Workflow', name, spec);
   await lab.untilStatus(name, stands);
 }
 
-function untilStatusHas(lab: ConnectionLab, kind: ResourceKind, name: string, pattern: RegExp): Promise<void> {
+export function untilStatusHas(lab: ConnectionLab, kind: ResourceKind, name: string, pattern: RegExp): Promise<void> {
   return until(`the status of ${name} has ${String(pattern)}`, patience, async () =>
     pattern.test(
       JSON.stringify(((await lab.cluster.api.expect('GET', pathOf(kind, name))) as { status?: object }).status ?? {}),

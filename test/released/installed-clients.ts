@@ -4,13 +4,20 @@ import { runCommand } from '../../tools/cluster/command.ts';
 import { unpackProgram } from './program-archive.ts';
 
 /** Runs a module in a project that has the released npm package, and returns what it prints. */
-export async function runWithClient(commit: string, source: string): Promise<string> {
+export function runWithClient(commit: string, source: string): Promise<string> {
+  const module = `import { Client, chain, chord, group, map } from 'arpeggio/client';\n${source}`;
+  return runInProject(commit, ['--input-type=module', '--eval', module]);
+}
+
+/** Runs the released `kubectl arpeggio`, which is packed since format 4, and returns what it prints. */
+export function runPlugin(commit: string, kubeconfig: string, args: readonly string[]): Promise<string> {
+  return runInProject(commit, ['node_modules/arpeggio/cli/kubectl.mjs', ...args, '--kubeconfig', kubeconfig]);
+}
+
+async function runInProject(commit: string, args: readonly string[]): Promise<string> {
   const project = unpackProgram(commit, 'client');
   try {
-    const module = `import { Client, chain, chord, group, map } from 'arpeggio/client';\n${source}`;
-    return (
-      await runCommand(process.execPath, ['--input-type=module', '--eval', module], { cwd: project.folder })
-    ).trim();
+    return (await runCommand(process.execPath, args, { cwd: project.folder })).trim();
   } finally {
     project.remove();
   }

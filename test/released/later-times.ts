@@ -1,8 +1,11 @@
 /** A time in ISO 8601. */
 const written = /\b20\d\d-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?=Z|\+00:00)/g;
 
-/** A number that may count seconds, milliseconds or microseconds since 1970. The name of an attempt ends with one. */
-const counted = /(?:(?<![\w.-])|(?<=\.\d\.))(\d{10})(?=(?:\d{3}){0,2}(?![\w-]))/g;
+/**
+ * A number that may count seconds, milliseconds or microseconds since 1970. The name of an attempt ends with one,
+ * and the name of a kept log has one with a leading zero.
+ */
+const counted = /(?:(?<![\w.-])|(?<=\.\d\.)|(?<=\n0))(\d{10})(?=(?:\d{3}){0,2}(?![\w-]))/g;
 
 /** A number is taken for a time only if it is this close to the recording. */
 const nearSeconds = 86_400;

@@ -8,12 +8,12 @@ import { celeryPython } from '../support/celery.ts';
 import { writeArchive, type Archive } from './program-archive.ts';
 
 /** Packs the programs of a whole checkout that may still run when a later operator does. */
-export async function packPrograms(checkout: string, commit: string): Promise<void> {
+export async function packPrograms(commit: string, checkout: string): Promise<void> {
   writeArchive(commit, 'worker', await bundled(checkout, 'worker-image'));
   writeArchive(commit, 'operator', await bundled(checkout, 'operator'));
-  writeArchive(commit, 'client', installedClient(checkout));
   const wheel = ['-m', 'pip', 'wheel', '--quiet', '--no-deps', '--wheel-dir', join(import.meta.dirname, commit)];
   execFileSync(await celeryPython({}), [...wheel, join(checkout, 'python')], { stdio: 'inherit' });
+  writeArchive(commit, 'client', installedClient(checkout));
 }
 
 /** A program and its threads, with their packages and licences. Comments and spaces, which only people need, are removed. */

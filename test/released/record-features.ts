@@ -13,14 +13,14 @@ import { shownByDataApi } from './shown-by-data-api.ts';
 import { readValues } from './value-files.ts';
 
 /** Records what the programs in `checkout` store for the features that 0.1.0 did not have. */
-export async function recordFeatures(folder: string, checkout: string): Promise<void> {
+export async function recordFeatures(commit: string, checkout: string): Promise<void> {
   const parts = await partsOf(checkout);
   const rabbit = await startVirtualHost();
   const lab = await openFeatureLab(await parts.openWorkflowLab(namespace), rabbit);
   try {
     const applied = noteApplied();
     await reachStages(lab, parts);
-    await write(lab, { parts, applied, folder, checkout });
+    await write(lab, { parts, applied, folder: `${commit}/features`, checkout });
   } finally {
     await Promise.all([lab.stop(), rabbit.stop()]);
   }

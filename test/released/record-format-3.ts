@@ -1,39 +1,18 @@
 import { openTestNamespace } from '../support/namespace.ts';
-import { databases, openConnectionLab, type ConnectionLab } from './connection-lab.ts';
-import { namespace, pathOf } from './connections.ts';
-import { allShown, leasePath, queuesPath, runIds, serveAsPod } from './format-3-lab.ts';
+import type { ConnectionLab } from './connection-lab.ts';
+import { pathOf } from './connections.ts';
+import { leasePath, queuesPath, runIds, serveAsPod, shownPaths } from './format-3-lab.ts';
 import * as stages from './format-3-stages.ts';
-import { readRabbit, startVirtualHost } from './rabbit-text.ts';
-import { asStored, readObjects } from './read-objects.ts';
-import { jsonFile, writeRecording, type StoredObject } from './recording.ts';
-import { readRedis } from './redis-text.ts';
-import { partsOf, type ReleasedParts } from './released-parts.ts';
+import { asStored } from './read-objects.ts';
+import { recordConnections } from './record-connections.ts';
+import type { StoredObject } from './recording.ts';
+import type { ReleasedParts } from './released-parts.ts';
 import { dataApiPath } from './shown-by-data-api.ts';
-import { readVolume } from './value-files.ts';
 
 /** Records what the programs in `checkout` store for the features that 0.2.0 did not have. */
-export async function recordFormat3(commit: string, checkout: string): Promise<void> {
-  const parts = await partsOf(checkout);
-  const rabbit = await startVirtualHost();
-  const lab = await openConnectionLab(await parts.openWorkflowLab(namespace), rabbit);
-  const dataApi = await parts.startTestDataApi(lab.cluster, '127.7.3.3');
-  try {
-    const ofOperators = await reachStages(lab, parts, commit);
-    // The operator makes these anew. `features` has Deployments with the launcher.
-    const hasLauncher = (object: StoredObject): boolean =>
-      object.kind === 'Deployment' && /^(python|timed)/.test(object.metadata.name);
-    const objects = [...(await readObjects(lab.cluster.api)).filter((object) => !hasLauncher(object)), ...ofOperators];
-    const files = {
-      'shown.json': jsonFile(await allShown(lab)),
-      'rabbitmq.json': jsonFile(await readRabbit(rabbit)),
-      'volume.json': jsonFile(readVolume(lab.volume)),
-    };
-    const commands = await readRedis(lab.redis.url, Object.values(databases));
-    writeRecording({ folder: `${commit}/format-3`, checkout }, { commands, objects }, files);
-  } finally {
-    await dataApi.stop();
-    await Promise.all([lab.stop(), rabbit.stop()]);
-  }
+export function recordFormat3(commit: string, checkout: string): Promise<void> {
+  const folder = `${commit}/format-3`;
+  return recordConnections({ folder, checkout, shownPaths }, (lab, parts) => reachStages(lab, parts, commit));
 }
 
 /** Returns the objects in the namespace of the operators, as a crash of both would have left them. */

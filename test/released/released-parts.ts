@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { BeatLab } from '../support/beat-pod.ts';
 import type { startTestDataApi } from '../support/data-api.ts';
+import type { startLaunched } from '../support/launched-celery.ts';
 import type { startTestOperator } from '../support/operator.ts';
 import type { startRedis } from '../support/redis.ts';
 import type { startWorker } from '../support/worker-process.ts';
@@ -16,12 +17,21 @@ export interface ReleasedParts {
   readonly startTestDataApi: typeof startTestDataApi;
   readonly startRedis: typeof startRedis;
   readonly startWorker: typeof startWorker;
+  readonly startLaunched: typeof startLaunched;
   readonly BeatLab: typeof BeatLab;
 }
 
 /** `folder` is a whole checkout of the released commit. */
 export async function partsOf(folder: string): Promise<ReleasedParts> {
-  const files = ['workflow-lab.ts', 'operator.ts', 'data-api.ts', 'redis.ts', 'worker-process.ts', 'beat-pod.ts'];
+  const files = [
+    'workflow-lab.ts',
+    'operator.ts',
+    'data-api.ts',
+    'redis.ts',
+    'worker-process.ts',
+    'launched-celery.ts',
+    'beat-pod.ts',
+  ];
   const modules = await Promise.all(
     files.map((file) => import(join(folder, 'test', 'support', file)) as Promise<object>),
   );

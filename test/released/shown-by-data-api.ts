@@ -21,3 +21,22 @@ export async function shownObject({ cluster }: WorkflowLab, path: string): Promi
   const { metadata: _metadata, ...fields } = (await cluster.api.expect('GET', `${dataApiPath}/${path}`)) as Shown;
   return fields;
 }
+
+/** The objects of the data API, by the path that was asked for. */
+export type AllShown = Readonly<Record<string, readonly Shown[]>>;
+
+/** Each path is the plural of a kind, for all its objects, or the plural and a name. */
+export async function allShown(lab: WorkflowLab, paths: readonly string[]): Promise<AllShown> {
+  const entries = paths.map(async (path) => {
+    const objects = path.includes('/') ? [await shownObject(lab, path)] : await shownByDataApi(lab, path);
+    return [path, objects] as const;
+  });
+  return Object.fromEntries(await Promise.all(entries));
+}
+
+/** The objects without the fields of these names, at any depth. */
+export function withoutFields(objects: readonly Shown[], names: readonly string[] = []): object {
+  return JSON.parse(
+    JSON.stringify(objects, (key, value: unknown) => (names.includes(key) ? undefined : value)),
+  ) as object;
+}

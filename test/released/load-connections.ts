@@ -1,12 +1,13 @@
+/** Writes a recording of `record-connections.ts` into the servers of a lab. */
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
 import { forVirtualHost, type ConnectionLab } from './connection-lab.ts';
-import { scheduleSeconds, type AllShown } from './format-3-lab.ts';
 import { loadState } from './load-state.ts';
 import { writeRabbit, type RabbitContents } from './rabbit-text.ts';
 import { readRecording } from './recording.ts';
+import type { AllShown } from './shown-by-data-api.ts';
 import { writeVolume, type Files } from './value-files.ts';
 
 interface Kinds {
@@ -16,16 +17,20 @@ interface Kinds {
   readonly Lease: LeaseObject;
 }
 
-export interface LoadedFormat3 {
+export interface LoadedConnections {
   /** What the released data API showed. */
   readonly shown: AllShown;
   /** The recorded object of this kind and name. */
   objectOf<Kind extends keyof Kinds>(kind: Kind, name: string): Kinds[Kind];
 }
 
-/** Writes the folder `format-3` of a release into the servers of the lab. */
-export async function loadFormat3(lab: ConnectionLab, commit: string): Promise<LoadedFormat3> {
-  const { commands, objects, read } = readRecording(`${commit}/format-3`, scheduleSeconds);
+/** `folder` and `stepSeconds` are those of `readRecording`. */
+export async function loadConnections(
+  lab: ConnectionLab,
+  folder: string,
+  stepSeconds?: number,
+): Promise<LoadedConnections> {
+  const { commands, objects, read } = readRecording(folder, stepSeconds);
   await loadState(
     { commands: forVirtualHost(lab, commands), objects },
     { redisUrl: lab.redis.url, cluster: lab.cluster },
