@@ -46,11 +46,13 @@ async function untilParked(
   connection: KeyedConnection,
   calls: readonly { name: string; reason: string }[],
 ): Promise<void> {
-  for (const { name, reason } of calls)
-    await until(`${connection}-${name} is parked for ${reason}`, 60_000, async () => {
-      const task = (await listedByDataApi(lab, 'queuedtasks')).find(({ taskId }) => taskId === `${connection}-${name}`);
+  await until(`${calls.map(({ name }) => name).join(', ')} are parked on ${connection}`, 60_000, async () => {
+    const tasks = await listedByDataApi(lab, 'queuedtasks');
+    return calls.every(({ name, reason }) => {
+      const task = tasks.find(({ taskId }) => taskId === `${connection}-${name}`);
       return (task?.['parked'] as { reason: string } | undefined)?.reason === reason;
     });
+  });
 }
 
 /** Returns the worker that runs the calls of `running`. It has no free slot, so all further calls stay parked. */

@@ -15,6 +15,8 @@ interface RecordOptions {
   readonly checkout: string;
   /** What the released data API is asked for: see `allShown`. */
   readonly shownPaths: readonly string[];
+  /** Where the data API listens. Its port is fixed, so recorders that run at once need different addresses. */
+  readonly address: string;
 }
 
 /** Brings the lab into the state to record, and stops the operators. Returns further objects to record. */
@@ -25,11 +27,11 @@ function hasLauncher({ kind, metadata }: StoredObject): boolean {
   return kind === 'Deployment' && /^(python|timed)/.test(metadata.name);
 }
 
-export async function recordConnections({ shownPaths, ...target }: RecordOptions, reach: ReachStages): Promise<void> {
+export async function recordConnections({ shownPaths, address, ...target }: RecordOptions, reach: ReachStages): Promise<void> {
   const parts = await partsOf(target.checkout);
   const rabbit = await startVirtualHost();
   const lab = await openConnectionLab(await parts.openWorkflowLab(namespace), rabbit);
-  const dataApi = await parts.startTestDataApi(lab.cluster, '127.7.3.3');
+  const dataApi = await parts.startTestDataApi(lab.cluster, address);
   try {
     const further = await reach(lab, parts);
     const objects = [...(await readObjects(lab.cluster.api)).filter((object) => !hasLauncher(object)), ...further];

@@ -69,13 +69,19 @@ export function writeRecording(
     ...files,
   };
   // Tracebacks name the folders of the recording machine, and messages name their sender's host.
+  const builds = new RegExp(`${tmpdir()}/arpeggio-builds-\\w{6}`, 'g');
   const anywhere = (text: string): string =>
-    text.replaceAll(checkout, '/app').replaceAll(REPOSITORY, '/app').replaceAll(`@${hostname()}`, '@client');
+    [checkout, REPOSITORY, builds]
+      .reduce<string>((rest, path) => rest.replaceAll(path, '/app'), text)
+      .replaceAll(`@${hostname()}`, '@client');
   mkdirSync(join(import.meta.dirname, folder), { recursive: true });
   for (const [name, recorded] of Object.entries(all)) {
     const text = anywhere(recorded);
     const left = [homedir(), tmpdir()].find((path) => text.includes(`${path}/`));
-    if (left !== undefined) throw new Error(`${folder}/${name} would name a file in ${left}`);
+    if (left !== undefined) {
+      const at = text.indexOf(`${left}/`);
+      throw new Error(`${folder}/${name} would name a file of this machine: ${text.slice(at, at + 100)}`);
+    }
     writeFileSync(join(import.meta.dirname, folder, name), text);
   }
 }

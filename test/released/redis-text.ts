@@ -31,7 +31,8 @@ async function readDatabase(client: Redis, db: number): Promise<readonly RedisCo
   if (fences.length > 0) commands.push(['MSET', ...values.flat()]);
   for (const key of keys.filter((each) => !fences.includes(each))) {
     const seconds = await client.ttl(key);
-    if (seconds >= 0 && seconds < shortLifeSeconds) continue;
+    // TTL answers -1 for a key without expiry, and -2 for one that has expired since it was listed.
+    if (seconds !== -1 && seconds < shortLifeSeconds) continue;
     commands.push(await readKey(client, key));
     if (seconds >= 0) commands.push(['EXPIRE', key, String(seconds)]);
   }

@@ -12,8 +12,7 @@ export const releases: readonly Release[] = [
   { commit: '419f1d6', version: '0.1.0', format: 1 },
   { commit: '2b407d43', version: '0.2.0', format: 2 },
   { commit: '776d909e', version: '0.3.0', format: 3 },
-  // Only its programs are here so far.
-  { commit: '64288eb2', version: '0.4.0', format: 0 },
+  { commit: '64288eb2', version: '0.4.0', format: 4 },
 ];
 
 export function releasesSince(format: number): readonly Release[] {
