@@ -48,7 +48,6 @@ const mutexOrders = [
 /** By the name of each call that shares an outcome, the survivor whose outcome that is. */
 const survivors = {
   'running-merged': 'running',
-  'running-new': 'running',
   'waiting-merged': 'waiting',
   'equal-merged': 'equal',
   'last-2': 'last-3',
@@ -59,15 +58,36 @@ const survivors = {
 /** Calls that the release took for equal, or for different, where a later version may decide otherwise. */
 const ambiguous = { 'running-other-tenant': 'running', 'waiting-other-tenant': 'waiting', 'waiting-text': 'waiting' };
 
-/** Each of these calls runs once after the upgrade. */
+/**
+ * Each of these calls runs once after the upgrade. The release did not store the headers of a survivor, so
+ * `running-new`, which has one, must not share the outcome of `running`.
+ */
 const runOnce = [
   ...mutexOrders.flat(),
   ...['uuid-text', 'decimal', 'step', 'suspended', 'rated-2', 'other-rate', 'no-key'],
-  ...['running', 'waiting', 'equal', 'last-1', 'last-3', 'soon-2', 'far-3'],
+  ...['running', 'running-new', 'waiting', 'equal', 'last-1', 'last-3', 'soon-2', 'far-3'],
 ];
 
 /** These ended before the upgrade, or get the outcome of another. */
 const neverRun = [...Object.keys(survivors), 'rated-1', 'ended', 'far-1', 'far-2'];
+
+/**
+ * Leaves out what is shown of keys that are UUIDs or decimals, because 0.4.0 took such a value and its text for two
+ * keys. A test of its own has what is shown of them today.
+ */
+function withoutTypedKeys(shown: Shown): Shown {
+  const { parked: _parked, ...task } = shown;
+  const { keys: _keys, busiestKeys: _busiestKeys, ...backlog } = shown;
+  if (/-(uuid-\w+|decimal)$/.test(String(shown['taskId']))) return task;
+  return String(shown['queueName']).endsWith('-mutex') ? backlog : shown;
+}
+
+/** Cache entries are listed in the order of a Redis hash, which loading does not keep. */
+function comparable(kind: string, objects: readonly Shown[]): object {
+  const order = ({ expiresAt, largeBytes }: Shown): string => JSON.stringify([expiresAt, largeBytes]);
+  const sorted = kind === 'cacheentries' ? objects.toSorted((a, b) => order(a).localeCompare(order(b))) : objects;
+  return withoutFields(sorted.map(withoutTypedKeys), passing);
+}
 
 describe.each(releasesSince(4))('after $version', ({ commit }) => {
   const rabbit = rabbitOfFile();
@@ -153,7 +173,7 @@ describe.each(releasesSince(4))('after $version', ({ commit }) => {
 
   test.each(shownPaths)('the data API shows all that it showed of %s', (kind) => {
     expect(shownByRelease[kind]).not.toHaveLength(0);
-    expect(withoutFields(shownAtFirst[kind]!, passing)).toMatchObject(withoutFields(shownByRelease[kind]!, passing));
+    expect(comparable(kind, shownAtFirst[kind]!)).toMatchObject(comparable(kind, shownByRelease[kind]!));
   });
 
   describe('long lists', () => {
@@ -318,8 +338,24 @@ describe.each(releasesSince(4))('after $version', ({ commit }) => {
     const named = (name: string): string => `${connection}-${name}`;
     const resultOf = async (name: string): Promise<unknown> => (await successOf(connection, named(name)))['result'];
 
+    test('are shown under one key for a value and its text', () => {
+      const uuid = keys.uuidText.replaceAll("'", '');
+      const taskOf = (name: string) => shownAtFirst['queuedtasks']?.find(({ taskId }) => taskId === named(name));
+      for (const name of ['uuid-2', 'uuid-3', 'uuid-text'])
+        expect(taskOf(name)).toMatchObject({ parked: { key: uuid, reason: 'MaxInFlight', running: 1 } });
+      expect(taskOf('decimal')).toMatchObject({ parked: { key: '1.50', reason: 'Turn', running: 0 } });
+      expect(shownAtFirst['keybacklogs']?.find(({ queueName }) => queueName === named('mutex'))).toMatchObject({
+        keys: 3,
+        busiestKeys: [
+          { key: uuid, running: 1, waiting: 3 },
+          { key: '7', running: 1, waiting: 3 },
+          { key: '1.50', running: 0, waiting: 1 },
+        ],
+      });
+    });
+
     test('wait for the permits and the survivors that a worker of the release held', () => {
-      const held = [...mutexOrders.flat(), 'step', 'running', 'running-new', 'last-1', 'last-3'];
+      const held = [...mutexOrders.flat(), 'uuid-text', 'step', 'running', 'running-new', 'last-1', 'last-3'];
       expect(ranWithoutOperator[connection]?.filter((name) => held.includes(name))).toEqual([]);
     });
 
