@@ -47,7 +47,7 @@ const gates = [
 
 /** Fields that depend on the moment of the question, or on the host name that the recorder replaces in messages. */
 const passing: Readonly<Record<string, readonly string[]>> = {
-  queuedtasks: ['bytes'],
+  queuedtasks: ['bytes', 'expectedWaitSeconds'],
   deadletters: ['bytes'],
   poolcosts: ['since'],
   taskworkers: ['runSeconds'],

@@ -37,7 +37,7 @@ import { openWorkflowLab } from '../support/workflow-lab.ts';
 const patiently = { timeout: 120_000, interval: 250 };
 
 /** Fields that depend on the moment of the question, or on the host name that the recorder replaces in messages. */
-const passing = ['bytes', 'soonestSeconds'];
+const passing = ['bytes', 'soonestSeconds', 'expectedWaitSeconds'];
 
 /** The calls of each key that a worker of the release held, in their order. The test sends the last ones. */
 const mutexOrders = [

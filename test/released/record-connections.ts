@@ -27,7 +27,10 @@ function hasLauncher({ kind, metadata }: StoredObject): boolean {
   return kind === 'Deployment' && /^(python|timed)/.test(metadata.name);
 }
 
-export async function recordConnections({ shownPaths, address, ...target }: RecordOptions, reach: ReachStages): Promise<void> {
+export async function recordConnections(
+  { shownPaths, address, ...target }: RecordOptions,
+  reach: ReachStages,
+): Promise<void> {
   const parts = await partsOf(target.checkout);
   const rabbit = await startVirtualHost();
   const lab = await openConnectionLab(await parts.openWorkflowLab(namespace), rabbit);

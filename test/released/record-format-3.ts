@@ -12,7 +12,9 @@ import { dataApiPath } from './shown-by-data-api.ts';
 /** Records what the programs in `checkout` store for the features that 0.2.0 did not have. */
 export function recordFormat3(commit: string, checkout: string): Promise<void> {
   const folder = `${commit}/format-3`;
-  return recordConnections({ folder, checkout, shownPaths, address: '127.7.3.6' }, (lab, parts) => reachStages(lab, parts, commit));
+  return recordConnections({ folder, checkout, shownPaths, address: '127.7.3.6' }, (lab, parts) =>
+    reachStages(lab, parts, commit),
+  );
 }
 
 /** Returns the objects in the namespace of the operators, as a crash of both would have left them. */

@@ -8,10 +8,13 @@ import { recordConnections } from './record-connections.ts';
 import type { ReleasedParts } from './released-parts.ts';
 
 export function recordFormat4(commit: string, checkout: string): Promise<void> {
-  return recordConnections({ folder: `${commit}/format-4`, checkout, shownPaths, address: '127.7.3.5' }, async (lab, parts) => {
-    await reachStages(lab, parts, commit);
-    return [];
-  });
+  return recordConnections(
+    { folder: `${commit}/format-4`, checkout, shownPaths, address: '127.7.3.5' },
+    async (lab, parts) => {
+      await reachStages(lab, parts, commit);
+      return [];
+    },
+  );
 }
 
 async function reachStages(lab: ConnectionLab, parts: ReleasedParts, commit: string): Promise<void> {
