@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-import inspect
 import re
-import sys
 from typing import TYPE_CHECKING, Any
 
+from .signatures import signature_of
+
 if TYPE_CHECKING:
+    import inspect
+
     from celery import Task
 
 SAMPLES_BY_TYPE: dict[str, object] = {'str': 'text', 'bool': True, 'list': [], 'tuple': [], 'sequence': [], 'dict': {}}
@@ -15,13 +17,8 @@ SAMPLES_BY_TYPE: dict[str, object] = {'str': 'text', 'bool': True, 'list': [], '
 
 def sample_call_of(task: Task) -> dict[str, Any] | None:
     """A value for each required parameter. None if the task has no signature that Python can read."""
-    options: dict[str, Any] = {}
-    if sys.version_info >= (3, 14):  # It would evaluate annotations, whose names may exist only for type checkers.
-        from annotationlib import Format
-
-        options['annotation_format'] = Format.STRING
     try:
-        parameters = inspect.signature(task.run, **options).parameters.values()
+        parameters = signature_of(task.run).parameters.values()
     except (TypeError, ValueError):
         return None
     required = [each for each in parameters if each.default is each.empty]
