@@ -3,6 +3,7 @@ import { decodeKeptLog, type KeptLog } from '#core/logs/kept-log.ts';
 import type { IdRange } from '#core/logs/id-ranges.ts';
 import { writeLogsLua } from '../brokers/lua-scripts.ts';
 import { answered } from '../brokers/redis/answered.ts';
+import { isNotPermitted } from '../redis/not-permitted.ts';
 import { redisScript } from '../redis/redis-script.ts';
 
 /** Below the prefix of the results, in the order of `write-logs.lua`. */
@@ -30,7 +31,8 @@ export class KeptLogs {
   /** `maxmemory` and `used_memory`, each empty if the server does not give it to this account. */
   async #readMemory(): Promise<readonly string[]> {
     const reading = this.#client.info('memory').catch((error: unknown) => {
-      if ((error as Error).name === 'ReplyError') return '';
+      // After a passing error, such as BUSY, the bound for an unknown limit would delete logs that have room.
+      if (isNotPermitted(error) || /unknown command/i.test((error as Error).message)) return '';
       throw error;
     });
     const info = await answered(reading);

@@ -1,3 +1,8 @@
+from unittest.mock import Mock
+
+import pytest
+from redis.exceptions import NoPermissionError, ResponseError
+
 from arpeggio_launcher import shared_with_operator as shared
 from arpeggio_launcher.kept_logs.sender import LogSender
 
@@ -33,3 +38,19 @@ def test_the_logs_of_tasks_that_run_or_succeed_do_not_push_out_that_of_a_failure
     redis.is_full = False
     assert sender.send()
     assert (len(redis.ids), redis.ids[0]) == (shared.MOST_WAITING_LOGS, 'bad')
+
+
+@pytest.mark.parametrize(
+    ('error', 'memory_of_writes'),
+    [
+        (NoPermissionError("this user has no permissions to run the 'info' command"), [['', '']]),
+        (ResponseError("unknown command 'INFO'"), [['', '']]),
+        (ResponseError('BUSY Redis is busy running a script'), []),
+    ],
+)
+def test_logs_are_written_without_a_known_limit_only_if_info_is_denied_or_unknown(error, memory_of_writes):
+    redis = Mock(**{'info.side_effect': error})
+    sender = LogSender(redis, '', 'shop')
+    sender.add(log_of('bad', 'Failed'))
+    assert sender.send() == bool(memory_of_writes)
+    assert [call.kwargs['args'][:2] for call in redis.register_script.return_value.call_args_list] == memory_of_writes

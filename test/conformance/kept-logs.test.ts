@@ -1,3 +1,4 @@
+import { ReplyError } from 'ioredis';
 import { expect, onTestFinished, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import { rangeOfRun, rangesOfStep } from '#core/logs/id-ranges.ts';
@@ -81,6 +82,19 @@ test('the bound holds where scripts may not call INFO', async () => {
   await flood(new KeptLogs(Object.assign(limited, { info: () => client.info('memory') }), '', 'told'), 250);
   expect(await bytesOf('told')).toBeLessThan(3 * mebibyte);
   expect(await bytesOf('told')).toBeGreaterThan(2.5 * mebibyte);
+});
+
+test('a passing error of INFO fails the write and deletes no log, while a server without INFO gets the small bound', async () => {
+  const client = redis.client();
+  await flood(new KeptLogs(client, '', 'busy'), 150);
+  const failingWith = (reply: string): KeptLogs => {
+    const info = () => Promise.reject(new (ReplyError as ErrorConstructor)(reply));
+    return new KeptLogs(Object.assign(client, { info }), '', 'busy');
+  };
+  await expect(failingWith('BUSY Redis is busy running a script').write([logOf('a')])).rejects.toThrow('BUSY');
+  expect(await bytesOf('busy')).toBeGreaterThan(2 * mebibyte);
+  expect(await failingWith("ERR unknown command 'info'").write([logOf('a')])).toBe(true);
+  expect(await bytesOf('busy')).toBeLessThan(2 * mebibyte);
 });
 
 test('a step is found with all its attempts and rounds, and a run with all its steps', async () => {

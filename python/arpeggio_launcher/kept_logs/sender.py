@@ -8,6 +8,7 @@ from collections import deque
 from typing import Any
 
 from redis import Redis, RedisError, ResponseError
+from redis.exceptions import NoPermissionError
 
 from .. import shared_with_operator as shared
 from ..pod_status import log
@@ -72,7 +73,10 @@ class LogSender:
         """`maxmemory` and `used_memory`, each empty if the server does not give it to this account."""
         try:
             info: Any = self._client.info('memory')
-        except ResponseError:
+        except ResponseError as error:
+            # After a passing error, such as BUSY, the bound for an unknown limit would delete logs that have room.
+            if not isinstance(error, NoPermissionError) and 'unknown command' not in str(error).lower():
+                raise
             info = {}
         return [info.get('maxmemory', ''), info.get('used_memory', '')]
 
