@@ -7,6 +7,7 @@ import type { TaskWorker } from '#core/attempts/show/show-worker.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { labelsOfPool } from '#core/resources/worker-labels.ts';
+import { RecordTurns } from '#io/attempts/record-turns.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { fillTasks, slowerTask } from '../../tools/bench/fill-tasks.ts';
@@ -242,6 +243,25 @@ test('the task that a release slowed down comes first, and pages of a list miss 
   expect((await plugin('tasks', 'failures', '--search', 'was DECLINED', '-n', 'past')).stdout).toMatch(
     /^TASK .*\nshop\.charge_card +4 +4 .* CardDeclined\('order … was declined'\)\n$/,
   );
+  operator = await startOperator();
+});
+
+test('a list warns if the record began more than two minutes after the oldest TaskQueue', async () => {
+  await operator.stop();
+  const space = await openTestNamespace(cluster.api, 'late', redis.url(2));
+  await space.create('TaskQueue', 'old', {});
+  const created = ['get', 'taskqueue', 'old', '-n', 'late', '-o', 'jsonpath={.metadata.creationTimestamp}'];
+  const createdAtMs = Date.parse(await kubectlOf(cluster)(created));
+  // Kubernetes sets the time of creation, in whole seconds. So the record is dated ahead instead.
+  await expect.poll(() => Date.now(), patiently).toBeGreaterThan(createdAtMs + 1_000);
+  await space.create('TaskQueue', 'new', {});
+  const turns = new RecordTurns(redis.client({ db: 2 }), '');
+  const warningsIfBegunAfter = async (ms: number): Promise<string> => {
+    await turns.finish(await turns.take(), { sinceMs: createdAtMs + ms, readUntilMs: Date.now(), gaps: [] }, []);
+    return (await plugin('tasks', 'summary', '--since', '50h', '-n', 'late')).stderr;
+  };
+  expect(await warningsIfBegunAfter(120_001)).toContain('nothing is known of tasks before');
+  expect(await warningsIfBegunAfter(120_000)).not.toContain('nothing is known of tasks before');
   operator = await startOperator();
 });
 
