@@ -184,6 +184,8 @@ export interface Consumer {
    * allowed.
    */
   takeFrom(queues: readonly string[]): void;
+  /** Call it after the last claim. Other workers then get each exclusive queue of which this one has no message left. */
+  drain?(): void;
   /** Resolves when there may be messages to claim, or when the signal aborts. Never rejects. */
   awaitWork(signal: AbortSignal): Promise<void>;
   /**

@@ -9,6 +9,7 @@ import { messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/rabbit-consumer.ts';
 import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-broker.ts';
+import { SingleActiveQueues } from '#io/brokers/rabbitmq/single-active-queues.ts';
 import { WishedQueues } from '#io/brokers/rabbitmq/wished-queues.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
@@ -25,8 +26,8 @@ afterEach(async () => {
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 60_000, interval: 30 });
 const idsOf = (all: readonly Delivery[]): string => all.map(({ text }) => messageId(text)).join(' ');
 
-function connect(): AmqpTransport {
-  const transport = openAmqp({ address: rabbit.address, name: 'test' });
+function connect(address = rabbit.address): AmqpTransport {
+  const transport = openAmqp({ address, name: 'test' });
   ends.push(() => transport.close());
   return transport;
 }
@@ -50,35 +51,39 @@ async function lab(type: 'classic' | 'quorum', byApp = false) {
   labs += 1;
   const [queue, prefix, client, transport] = [`q${labs}`, `lab${labs}:`, redis.client(), connect()];
   const wish = { queue, type, arguments: { 'x-single-active-consumer': true } };
-  await (byApp ? connect().prepare(wish) : new WishedQueues({ transport, client, prefix }).make(wish));
+  const wished = new WishedQueues({ transport, client, prefix });
+  await (byApp ? connect().prepare(wish) : wished.make(wish));
   const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
   const broker = operatorBrokerOnRabbit({ transport, books, client, prefix, settleMs: 0 });
   ends.push(() => broker.close());
-  const textOf = (id: string): string =>
+  const textOf = (id: string, to: string): string =>
     encodeTaskMessage({
       id,
       task: 'demo',
       argsText: '[1]' as JsonText,
       kwargsText: '{}' as JsonText,
-      queue,
+      queue: to,
       deliveryTag: id,
     });
   return {
     queue,
     client,
     broker,
+    transport,
+    wished,
     keys: new BrokerKeys(prefix),
-    send: (ids: string) => transport.publish(ids.split(' ').map((id) => ({ queue, priority: 0, text: textOf(id) }))),
+    send: (ids: string, to = queue) =>
+      transport.publish(ids.split(' ').map((id) => ({ queue: to, priority: 0, text: textOf(id, to) }))),
     setRules: () => broker.setRules(new Map([[queue, { byKey: { key: ['args', 0], unique: {}, parkedBytes: 1e9 } }]])),
-    worker: async (podUid: string): Promise<RabbitConsumer> => {
+    worker: async (podUid: string, queues = [queue], address = rabbit.address): Promise<RabbitConsumer> => {
       const own = redis.client();
       const worker = await openRabbitConsumer({
         client: own,
         db: 0,
         prefix,
         podUid,
-        queues: [queue],
-        transport: connect(),
+        queues,
+        transport: connect(address),
         openBlocking: () => redis.client(),
         resultPrefix: '',
         results: { db: 0, prefix: '', expiresSeconds: 60 },
@@ -157,4 +162,80 @@ test('the lock of a worker that does not renew it holds as long as its lease', a
   expect(await standby.claim(1)).toEqual([]);
   await client.del(keys.lease('blocked.1'));
   expect(idsOf(await take(standby, 1))).toBe('a');
+});
+
+/** Resolves when the worker has renewed this lock, and so has decided to keep it. */
+async function expectRenewal(client: ReturnType<typeof redis.client>, lock: string, holder: RabbitConsumer) {
+  await client.expire(lock, 600);
+  await until(async () => expect(Math.abs((await client.ttl(lock)) - 600)).toBeGreaterThan(100));
+  expect(await client.get(lock)).toBe(holder.incarnation);
+}
+
+test('a worker keeps its lock although it may not read another queue', async () => {
+  const { worker, send, queue, wished, client, keys } = await lab('classic');
+  const user = `${rabbit.address.vhost}-narrow`;
+  await rabbit.manage('PUT', `/users/${user}`, { password: user, tags: '' });
+  ends.push(() => rabbit.manage('DELETE', `/users/${user}`));
+  await rabbit.manage('PUT', `/permissions/VHOST/${user}`, { configure: '.*', write: '.*', read: `^${queue}$` });
+  await wished.make({ queue: 'closed' });
+  const only = await worker('only', [queue, 'closed'], { ...rabbit.address, username: user, password: user });
+  await expect(only.claim(1)).rejects.toMatchObject({ isForbidden: true });
+  await expectRenewal(client, keys.activeWorker(queue), only);
+  await send('a');
+  expect(idsOf(await take(only, 1))).toBe('a');
+});
+
+test('a worker that cannot connect leaves its lock to another', async () => {
+  const { worker, send } = await lab('classic');
+  const lockedOut = await worker('locked-out', undefined, {
+    ...rabbit.address,
+    vhost: `${rabbit.address.vhost}-missing`,
+  });
+  await expect(lockedOut.claim(1)).rejects.toThrow('has no virtual host');
+  await send('a');
+  expect(idsOf(await take(await worker('other'), 1))).toBe('a');
+});
+
+test.each(['drains', 'is cordoned', 'no longer serves the queue'])(
+  'a worker that %s keeps its lock only while it has a message of that queue',
+  async (how) => {
+    const { worker, send, queue, wished, broker, client, keys } = await lab('classic');
+    const plain = `${queue}-plain`;
+    await wished.make({ queue: plain });
+    const [leaving, next] = [await worker('leaving', [queue, plain]), await worker('next')];
+    await send('long', plain);
+    expect(idsOf(await take(leaving, 1))).toBe('long');
+    await send('a b');
+    const running = await take(leaving, 1);
+    if (how === 'drains') leaving.drain?.();
+    else if (how === 'is cordoned') await broker.rest(['leaving'], 600_000);
+    else leaving.takeFrom([plain]);
+    await expectRenewal(client, keys.activeWorker(queue), leaving);
+    await finish(leaving, running);
+    expect(idsOf(await take(next, 1))).toBe('b');
+  },
+);
+
+test.each(['classic', 'quorum'] as const)('all workers serve a %s queue once its argument is removed', async (type) => {
+  const { worker, send, queue, wished, transport } = await lab(type);
+  const [first, second] = [await worker('first'), await worker('second')];
+  for (const each of [first, second]) expect(await each.claim(1)).toEqual([]);
+  await rabbit.manage('DELETE', `/queues/VHOST/${queue}`);
+  await wished.make({ queue, type });
+  await send('a b');
+  expect([...(await take(first, 1)), ...(await take(second, 1))]).toHaveLength(2);
+  await expect.poll(() => transport.singleActiveQueues.has(queue), { timeout: 60_000 }).toBe(false);
+});
+
+test('a queue stays single active while RabbitMQ says so or does not answer, and is probed twice a minute', async () => {
+  const refusesGet = vi.fn<() => Promise<boolean>>();
+  refusesGet.mockResolvedValueOnce(true).mockRejectedValueOnce(new Error('away')).mockResolvedValue(false);
+  const queues = new SingleActiveQueues(refusesGet);
+  queues.names.add('q');
+  const sizes = [];
+  for (const nowMs of [0, 1_000, 30_000, 59_000, 60_000]) {
+    await queues.update({ queue: 'q' }, nowMs);
+    sizes.push(queues.names.size);
+  }
+  expect(sizes).toEqual([1, 1, 1, 1, 0]);
 });

@@ -149,6 +149,7 @@ export class TaskWorker implements ControlledWorker {
     this.#stop.abort();
     this.#slotFree?.();
     await this.#loop;
+    this.#ports.consumer.drain?.();
     await this.#early?.stop();
     await handBack(this.delayed.release(), this.#ports);
     this.runs.leave();

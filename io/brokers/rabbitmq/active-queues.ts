@@ -9,9 +9,10 @@ import type { Redis } from 'ioredis';
 import { processTimers } from '../../process-timers.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
+import { BrokerUnavailable } from '../broker.ts';
 import { answered } from '../redis/answered.ts';
+import { isLocked } from './amqp-failure.ts';
 import type { AmqpTransport, QueueWish } from './amqp-transport.ts';
-import { hasSingleActiveConsumer } from './prepare-queue.ts';
 
 /** How often a worker renews or asks for its locks, and how often one without such queues checks whether it has got any. */
 const [LOCK_POLL_MS, ARGUMENTS_POLL_MS] = [1_000, 30_000];
@@ -38,18 +39,18 @@ return 1
 `);
 
 export interface ActiveQueuesOptions {
-  readonly transport: Pick<AmqpTransport, 'singleActiveQueues'>;
+  readonly transport: Pick<AmqpTransport, 'singleActiveQueues' | 'updateSingleActive'>;
   readonly client: Redis;
   readonly prefix: string;
+  readonly podUid: string;
   readonly incarnation: string;
   readonly queues: readonly string[];
+  readonly hasMessageOf: (queue: string) => boolean;
   /** Gets the queues from which the worker may take, whenever they change. */
   readonly onChange: (queues: readonly string[]) => void;
 }
 
 export class ActiveQueues {
-  /** Set it while the worker is cordoned and runs no task. It then holds no lock. */
-  isRetired = false;
   readonly #options: ActiveQueuesOptions;
   readonly #keys: BrokerKeys;
   readonly #held = new Set<string>();
@@ -57,20 +58,18 @@ export class ActiveQueues {
   #polled: readonly string[] | undefined;
   #queues: readonly string[];
   #active: readonly string[];
+  /** The queues from which the claim that is under way may bring messages. */
+  #claimingFrom: readonly string[] = [];
   #standsDownUntilMs = 0;
   #polling: Promise<void> = Promise.resolve();
   #cancelPoll: () => void = () => undefined;
+  #isDraining = false;
   #isClosed = false;
 
   constructor(options: ActiveQueuesOptions) {
     this.#options = options;
     this.#keys = new BrokerKeys(options.prefix);
     [this.#queues, this.#active] = [options.queues, options.queues];
-  }
-
-  /** Whether `poll` must succeed before the worker takes a message. */
-  get isStale(): boolean {
-    return this.#polled?.length !== this.#exclusive.length;
   }
 
   get #exclusive(): readonly string[] {
@@ -83,9 +82,25 @@ export class ActiveQueues {
     this.#options.onChange(this.#active);
   }
 
-  /** Call it when RabbitMQ does not answer this worker. It may still answer others. */
-  standDown(): void {
-    this.#standsDownUntilMs = processTimers.nowMs() + STAND_DOWN_MS;
+  /** Runs a claim once the locks are up to date, and keeps them until its messages are known. */
+  async withLocks<T>(claim: () => Promise<T>): Promise<T> {
+    if (this.#polled?.length !== this.#exclusive.length) await this.poll();
+    this.#claimingFrom = this.#active;
+    try {
+      return await claim();
+    } finally {
+      this.#claimingFrom = [];
+    }
+  }
+
+  /** Call it when taking from RabbitMQ has failed. If the connection is at fault, that of another worker may still work. */
+  noteFailure(error: unknown): void {
+    if (!isQueueError(error)) this.#standsDownUntilMs = processTimers.nowMs() + STAND_DOWN_MS;
+  }
+
+  /** From now on the worker acquires no lock, and releases each one as soon as its queue is not in use. */
+  drain(): void {
+    this.#isDraining = true;
   }
 
   /** Acquires, renews and releases locks, now and periodically from then on. Throws `BrokerUnavailable`. */
@@ -112,9 +127,8 @@ export class ActiveQueues {
     const queues = this.#queues;
     if (!this.#isClosed) await this.#readArguments(queues);
     const exclusive = this.#exclusive;
-    const mayHold = !this.#isClosed && !this.isRetired && processTimers.nowMs() >= this.#standsDownUntilMs;
-    for (const queue of new Set([...exclusive, ...this.#held]))
-      await this.#setLock(queue, mayHold && exclusive.includes(queue));
+    const wanted = await this.#findWanted(exclusive);
+    for (const queue of new Set([...exclusive, ...this.#held])) await this.#setLock(queue, wanted.includes(queue));
     if (queues === this.#queues) this.#polled = exclusive;
     const active = this.#permitted();
     if (this.#isClosed || active.join('\n') === this.#active.join('\n')) return;
@@ -122,14 +136,28 @@ export class ActiveQueues {
     this.#options.onChange(active);
   }
 
-  /** The operator stores the arguments of each TaskQueue. AMQP has no way to ask for those of a queue. */
+  /** The locks to hold. A worker that no longer takes from a queue keeps its lock until the tasks of that queue have ended. */
+  async #findWanted(exclusive: readonly string[]): Promise<readonly string[]> {
+    const { transport, hasMessageOf } = this.#options;
+    if (this.#isClosed || processTimers.nowMs() < this.#standsDownUntilMs) return [];
+    const mayAcquire = exclusive.length > 0 && !this.#isDraining && !(await this.#isCordoned());
+    const isInUse = (queue: string): boolean => this.#claimingFrom.includes(queue) || hasMessageOf(queue);
+    const inUse = [...this.#held].filter((queue) => transport.singleActiveQueues.has(queue) && isInUse(queue));
+    return mayAcquire ? [...exclusive, ...inUse] : inUse;
+  }
+
+  /** Asks Redis, because a worker without a free slot makes no claim that would tell it. */
+  async #isCordoned(): Promise<boolean> {
+    const { client, podUid } = this.#options;
+    return (await answered(client.exists(this.#keys.rest(podUid)))) === 1;
+  }
+
+  /** The operator stores the arguments of each TaskQueue. */
   async #readArguments(queues: readonly string[]): Promise<void> {
     const { client, transport } = this.#options;
     const texts = queues.length === 0 ? [] : await answered(client.hmget(this.#keys.wishes, ...queues));
-    for (const [at, queue] of queues.entries()) {
-      if (hasSingleActiveConsumer(JSON.parse(texts[at] ?? '{}') as Partial<QueueWish>))
-        transport.singleActiveQueues.add(queue);
-    }
+    for (const [at, queue] of queues.entries())
+      transport.updateSingleActive({ ...(JSON.parse(texts[at] ?? '{}') as Omit<QueueWish, 'queue'>), queue });
   }
 
   async #setLock(queue: string, isWanted: boolean): Promise<void> {
@@ -143,4 +171,9 @@ export class ActiveQueues {
     const exclusive = this.#exclusive;
     return this.#queues.filter((queue) => this.#held.has(queue) || !exclusive.includes(queue));
   }
+}
+
+/** RabbitMQ has answered with an error about one queue, so the connection works. */
+function isQueueError(error: unknown): boolean {
+  return error instanceof BrokerUnavailable && (error.isForbidden || error.isRefusal || isLocked(error.cause));
 }

@@ -1,5 +1,6 @@
 import type { ChannelModel, ConfirmChannel } from 'amqplib';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
+import { processTimers } from '../../process-timers.ts';
 import type { Guard } from '../../redis/guarded-connector.ts';
 import { isAccountRefused, type ReadAgain } from '../../refused-account.ts';
 import type { ServerFailure } from '../../server-failure.ts';
@@ -8,12 +9,13 @@ import { failureFinder } from './failure-finder.ts';
 import { LiveChannel } from './live-channel.ts';
 import { LiveConnection } from './live-connection.ts';
 import type { QueueWish } from '../operator-broker.ts';
-import { compareQueue, hasSingleActiveConsumer, prepareQueue } from './prepare-queue.ts';
+import { compareQueue, prepareQueue } from './prepare-queue.ts';
 import { Publisher, type AmqpPublication, type Fate } from './publisher.ts';
 import { purgeQueue } from './purge-queue.ts';
 import { QueueCounter, type QueueCounts } from './queue-counter.ts';
-import { QueueTap } from './queue-tap.ts';
+import { QueueTap, type QueueTapOptions } from './queue-tap.ts';
 import { QueuesFeed, type AmqpFeed } from './queues-feed.ts';
+import { SingleActiveQueues } from './single-active-queues.ts';
 
 export type { AmqpDelivery, AmqpFeed } from './queues-feed.ts';
 export type { AmqpPublication, Fate } from './publisher.ts';
@@ -27,7 +29,9 @@ export interface AmqpTransport {
   /** Why the server takes no messages now, such as a lack of memory, if it said so. */
   readonly blockedBecause: string | undefined;
   /** The queues that are known to have `x-single-active-consumer`. Feeds and taps read them only through consumers. */
-  readonly singleActiveQueues: Set<string>;
+  readonly singleActiveQueues: ReadonlySet<string>;
+  /** Updates `singleActiveQueues` from the settings of a TaskQueue: an addition at once, a removal in the background. */
+  updateSingleActive(wish: QueueWish): void;
   /** Asks the server. Resolves to what is wrong with it, or to undefined if it works. Never rejects. */
   findFailure(): Promise<ServerFailure | undefined>;
   /** Makes the queue, as Celery would, if there is none of this name. An existing queue keeps its settings. */
@@ -90,17 +94,20 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
 
   const resend = async (message: AmqpPublication): Promise<Fate> =>
     (await publisher.publish([message]))[0] ?? 'Unknown';
-  const singleActiveQueues = new Set<string>();
+  const singleActive = new SingleActiveQueues((queue) => refusesGet({ connection: working, resend, queue }));
+  const singleActiveQueues = singleActive.names;
+  const updateSingleActive = (wish: QueueWish): void => void singleActive.update(wish, processTimers.nowMs());
   const ofTaps = { connection: working, resend, singleActiveQueues };
 
   return {
     singleActiveQueues,
+    updateSingleActive,
     get blockedBecause() {
       return publishing.blockedBecause;
     },
     findFailure: failureFinder(address, counter, publishing),
     prepare: (wish) => {
-      if (hasSingleActiveConsumer(wish)) singleActiveQueues.add(wish.queue);
+      updateSingleActive(wish);
       return prepareQueue(working, wish);
     },
     compare: (wish) => compareQueue(working, wish),
@@ -119,6 +126,18 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
       await Promise.all([publishing.close(), working.close()]);
     },
   };
+}
+
+/** Tries `basic.get` on a channel of its own, because a refusal closes the channel. A message goes back to its queue. */
+async function refusesGet(options: Omit<QueueTapOptions, 'singleActiveQueues'>): Promise<boolean> {
+  const refusing = new Set<string>();
+  const tap = new QueueTap({ ...options, singleActiveQueues: refusing });
+  try {
+    for (const delivery of (await tap.take(1)).deliveries) tap.release(delivery, 'Back');
+    return refusing.has(options.queue);
+  } finally {
+    await tap.close();
+  }
 }
 
 async function dialWithLatest(options: AmqpOptions, task: string): Promise<ChannelModel> {

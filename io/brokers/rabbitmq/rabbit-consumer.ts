@@ -1,4 +1,3 @@
-import { failedReason } from '#core/execution/failed-letter.ts';
 import { processTimers } from '../../process-timers.ts';
 import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
@@ -10,11 +9,13 @@ import { afterStoring, type WorkerSchedule } from '../schedule.ts';
 import { ActiveQueues } from './active-queues.ts';
 import type { AmqpDelivery, AmqpFeed, AmqpTransport } from './amqp-transport.ts';
 import { mayBeCopy, overSeconds } from './held-messages/message-books.ts';
+import { isOnlyRelease, isOver } from './held-messages/settlement-kinds.ts';
 import { TakenMessages, type Taken } from './held-messages/taken-messages.ts';
 import { WaitingCopies } from './held-messages/waiting-copies.ts';
 import { WorkerParking } from './parking/worker-parking.ts';
 import { RabbitControl } from './rabbit-control.ts';
 import { openCourier } from './rabbit-courier.ts';
+import { WishedQueues } from './wished-queues.ts';
 
 /**
  * RabbitMQ closes the channel of a message that is not acknowledged within 30 minutes, and delivers it again. So it is
@@ -57,20 +58,11 @@ export async function openRabbitConsumer(options: RabbitConsumerOptions): Promis
   return new ConsumerOnRabbit(options, returned, taken);
 }
 
-function isOnlyRelease({ publications, results }: Settlement): boolean {
-  return publications.length === 0 && results.length === 0;
-}
-
-/** Somebody may send a dead letter again. That of a failed task then comes as a new call, which no note holds back. */
-function isOver({ deadLetters }: Settlement): boolean {
-  return deadLetters.every(({ reason }) => reason === failedReason);
-}
-
 class ConsumerOnRabbit implements RabbitConsumer {
   readonly incarnation: string;
   readonly schedule: WorkerSchedule;
   readonly #returned: RedisConsumer;
-  readonly #transport: AmqpTransport;
+  readonly #wished: WishedQueues;
   readonly #feed: AmqpFeed;
   readonly #control: RabbitControl;
   readonly #taken: TakenMessages;
@@ -94,7 +86,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     this.schedule = afterStoring(returned.schedule, (tags) =>
       this.#taken.release(tags.flatMap((tag) => this.#taken.find(tag))),
     );
-    this.#transport = options.transport;
+    this.#wished = new WishedQueues(options);
     this.#feed = taken.feed;
     this.#parking = new WorkerParking({ ...options, feed: taken.feed, parker: returned.incarnation });
     const onChange = (queues: readonly string[]): void => {
@@ -102,7 +94,8 @@ class ConsumerOnRabbit implements RabbitConsumer {
       // This also ends `awaitWork`, so that the worker waits for the right queues from now on.
       returned.takeFrom(queues);
     };
-    this.#active = new ActiveQueues({ ...options, incarnation: returned.incarnation, onChange });
+    const hasMessageOf = (queue: string): boolean => [...taken.byTag.values()].some((each) => each.queue === queue);
+    this.#active = new ActiveQueues({ ...options, incarnation: returned.incarnation, hasMessageOf, onChange });
     this.#control = new RabbitControl(options);
     this.#acknowledgeAfterMs = options.acknowledgeAfterMs ?? ACKNOWLEDGE_AFTER_MS;
     this.#acknowledgeOld();
@@ -118,8 +111,10 @@ class ConsumerOnRabbit implements RabbitConsumer {
 
   async claim(most: number, atWork = 0): Promise<readonly Delivery[]> {
     const late = await this.#confirm(true);
-    if (late.length > 0) return late;
-    if (this.#active.isStale) await this.#active.poll();
+    return late.length > 0 ? late : this.#active.withLocks(() => this.#claim(most, atWork));
+  }
+
+  async #claim(most: number, atWork: number): Promise<readonly Delivery[]> {
     if (this.#unchecked.length === 0) this.#unchecked = await this.#claimReturned(most, atWork);
     const returned = await this.#withoutCopies(this.#unchecked);
     this.#unchecked = [];
@@ -165,8 +160,12 @@ class ConsumerOnRabbit implements RabbitConsumer {
 
   takeFrom(queues: readonly string[]): void {
     // A task that is sent to a queue that does not exist is lost. Celery makes the queue at this moment, too.
-    for (const queue of queues) this.#transport.prepare({ queue }).catch(() => undefined);
+    for (const queue of queues) this.#wished.prepare({ queue }).catch(() => undefined);
     this.#active.takeFrom(queues);
+  }
+
+  drain(): void {
+    this.#active.drain();
   }
 
   async awaitWork(signal: AbortSignal): Promise<void> {
@@ -215,7 +214,6 @@ class ConsumerOnRabbit implements RabbitConsumer {
     if (isQuiet) return [];
     this.#quietUntilMs = 0;
     const returned = await this.#returned.claim(most, atWork);
-    this.#active.isRetired = this.isResting && atWork === 0;
     if (!this.isResting) this.#parking.follow(this.#returned.parking);
     if (returned.length === 0 && this.#returned.isDrained === true && !this.isResting)
       this.#quietUntilMs = processTimers.nowMs() + TRUST_QUIET_MS;
@@ -266,7 +264,7 @@ class ConsumerOnRabbit implements RabbitConsumer {
     }
     const left = [...this.#returned.left].map(([queue, { count }]) => [queue, count] as const);
     const deliveries = await this.#feed.take(room, new Map(left), this.#returned.weights).catch((error: unknown) => {
-      this.#active.standDown();
+      this.#active.noteFailure(error);
       throw error;
     });
     this.#unconfirmed = deliveries.map((delivery) => this.#tagged(delivery));

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { isoOf } from '#core/base/iso-date.ts';
@@ -90,9 +90,10 @@ describe('messages that wait for their eta', () => {
     };
     const infos = new Map([...tasks].map(([name, { info }]) => [name, { ...info, inline: true }]));
     let last = 0;
+    const drain = vi.fn<() => void>();
     const worker: TaskWorker = new TaskWorker(
       {
-        consumer: new MemoryConsumer({ broker, results, queues: ['q'], podUid: 'pod' }),
+        consumer: Object.assign(new MemoryConsumer({ broker, results, queues: ['q'], podUid: 'pod' }), { drain }),
         results,
         chords,
         lease,
@@ -127,6 +128,7 @@ describe('messages that wait for their eta', () => {
     expect(new Set(ran).size).toBe(40);
     expect(most).toBeLessThanOrEqual(3);
     expect(await worker.drain(1_000)).toBe(true);
+    expect(drain).toHaveBeenCalledOnce();
     expect([inHands, await broker.heldTags()]).toEqual([0, []]);
     expect((await broker.waiting(['q'])).get('q')).toBe(1_500);
   });

@@ -1,0 +1,38 @@
+/** Tracks which queues have `x-single-active-consumer`. AMQP has no way to ask for the arguments of a queue. */
+
+import type { QueueWish } from '../operator-broker.ts';
+import { hasSingleActiveConsumer } from './prepare-queue.ts';
+
+/** RabbitMQ logs each refusal as a channel error, so probes are rare. */
+const PROBE_EVERY_MS = 30_000;
+
+export class SingleActiveQueues {
+  /** Taps add the queues whose argument the server's refusal reveals. */
+  readonly names: Set<string> = new Set();
+  readonly #refusesGet: (queue: string) => Promise<boolean>;
+  /** Only for queues whose TaskQueue lacks the argument. */
+  readonly #probedAtMs = new Map<string, number>();
+
+  /** `refusesGet` asks the server whether it refuses `basic.get` because of the argument. */
+  constructor(refusesGet: (queue: string) => Promise<boolean>) {
+    this.#refusesGet = refusesGet;
+  }
+
+  /**
+   * Adds a queue whose TaskQueue has the argument. A queue whose TaskQueue lacks it is removed once the server allows
+   * `basic.get`, since a queue keeps its arguments until it is deleted. Never rejects.
+   */
+  async update(wish: QueueWish, nowMs: number): Promise<void> {
+    const { queue } = wish;
+    if (hasSingleActiveConsumer(wish)) {
+      this.names.add(queue);
+      this.#probedAtMs.delete(queue);
+      return;
+    }
+    if (!this.names.has(queue) || nowMs < (this.#probedAtMs.get(queue) ?? -Infinity) + PROBE_EVERY_MS) return;
+    this.#probedAtMs.set(queue, nowMs);
+    const isSingleActive = await this.#refusesGet(queue).catch(() => true);
+    // The TaskQueue may have got the argument again during the probe.
+    if (!isSingleActive && this.#probedAtMs.delete(queue)) this.names.delete(queue);
+  }
+}
