@@ -88,4 +88,6 @@ export interface OtherQueues {
   readonly queues: readonly { readonly name: string; readonly waiting: number }[];
   /** Why there may be more. */
   readonly unseen?: string;
+  /** Set if the reason is that the account may not call SCAN. */
+  readonly isScanDenied?: true;
 }

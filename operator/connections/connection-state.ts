@@ -19,6 +19,8 @@ export interface OpenConnection extends OpenBroker {
   readonly settings: Connection;
   /** Version of the Secret. It differs whenever the Secret's content does. */
   readonly version: string;
+  /** Whether the Secret has `ignoreScanDeniedAnnotation`. */
+  readonly ignoresScanDenied?: boolean | undefined;
   /** Empty or absent if the operator may not read the namespace. */
   readonly namespaceUid?: string | undefined;
   /** The Redis that is the broker, or keeps its books. It is here to be watched and closed: ask `broker` about queues. */

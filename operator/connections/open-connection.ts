@@ -42,7 +42,7 @@ const commandTimeoutMs = 10_000;
  */
 export async function openConnection(
   ref: ConnectionRef,
-  { settings, version, cluster }: ReadSettings,
+  { settings, version, cluster, ignoresScanDenied }: ReadSettings,
   mayShare: MaySharePredicate,
   isGone: IsGonePredicate = () => Promise.resolve(false),
 ): Promise<Result<OpenConnection, ConnectionFailure>> {
@@ -80,6 +80,7 @@ export async function openConnection(
     ref,
     settings,
     version,
+    ignoresScanDenied,
     namespaceUid: cluster,
     claims: new ConnectionClaims(sides, { namespace: ref.namespace, uid: cluster ?? '' }),
     evictions: new ConnectionEvictions(sides),

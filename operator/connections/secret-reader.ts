@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { type Connection, connectionSecretType, parseConnection } from '#core/connection/connection.ts';
+import { ignoreScanDeniedAnnotation } from '#core/connection/scan-annotation.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -16,6 +17,8 @@ export interface ReadSettings {
   readonly settings: Connection;
   /** Differs whenever the Secret's content does, also when it was deleted and created again. */
   readonly version: string;
+  /** Whether the Secret has `ignoreScanDeniedAnnotation`. */
+  readonly ignoresScanDenied?: boolean | undefined;
   /** The UID of the connection's namespace. Empty if the operator may not read it. */
   readonly cluster?: string | undefined;
 }
@@ -43,7 +46,11 @@ export async function readConnectionSecret(
   if (!parsed.ok) return fail({ reason: 'ConnectionInvalid', message: `Secret ${ref.name}: ${parsed.error.message}` });
   const allowed = parseConnection(texts, { allowedHosts });
   if (!allowed.ok) return fail({ reason: 'HostNotAllowed', message: `Secret ${ref.name}: ${allowed.error.message}` });
-  return ok({ settings: allowed.value, version: `${metadata.uid ?? ''}/${metadata.resourceVersion ?? ''}` });
+  return ok({
+    settings: allowed.value,
+    version: `${metadata.uid ?? ''}/${metadata.resourceVersion ?? ''}`,
+    ignoresScanDenied: metadata.annotations?.[ignoreScanDeniedAnnotation] === 'true',
+  });
 }
 
 async function readSecret(client: KubeClient, ref: ConnectionRef): Promise<Result<Secret, ConnectionFailure>> {

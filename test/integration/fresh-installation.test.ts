@@ -7,8 +7,9 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { RecordTurns } from '#io/attempts/record-turns.ts';
 import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { addChartAccounts } from '../support/chart-accounts.ts';
+import { addChartAccounts, renderChartSecrets } from '../support/chart-accounts.ts';
 import { startTestDataApi } from '../support/data-api.ts';
+import { kubectlOf } from '../support/kubectl.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../support/plugin.ts';
@@ -28,6 +29,11 @@ beforeAll(async () => {
   const { demo: url = '' } = await addChartAccounts(cluster.helm, redis, ['demo']);
   client = redisClient(url);
   const space = await openTestNamespace(cluster.api, 'demo', url, { keyPrefix: 'demo:', resultKeyPrefix: 'demo:' });
+  const ofChart = (await renderChartSecrets(cluster.helm, ['demo'])).find(
+    ({ type }) => type === 'arpeggio.dev/connection',
+  );
+  const patch = JSON.stringify({ metadata: { annotations: ofChart?.metadata.annotations } });
+  await kubectlOf(cluster)(['patch', 'secret', 'arpeggio', '-n', 'demo', '--patch', patch]);
   await space.create('TaskQueue', 'mail', {});
   await space.create('WorkerPool', 'app', { queues: ['mail'], image: 'app:1', replicas: 0 });
   [operator, dataApi] = await Promise.all([startTestOperator(cluster.chart), startTestDataApi(cluster, '127.7.1.149')]);
@@ -57,4 +63,15 @@ test("tasks in Celery's default queue are found without SCAN", async () => {
   await client.sadd('demo:_kombu.binding.celery', ['celery', '', 'celery'].join('\x06\x16'));
   await client.lpush('demo:celery', encodeTaskMessage({ ...call, queue: 'celery', deliveryTag: 'astray' }));
   expect((await plugin('doctor')).stdout).toContain('in queue celery of connection arpeggio, which has no TaskQueue');
+});
+
+test("any other connection without SCAN warns, until the warning's command is run", async () => {
+  const patiently = { timeout: 60_000, interval: 1_000 };
+  const search = async (): Promise<string> => (await plugin('tasks', '--search', 'astray')).stderr;
+  await kubectlOf(cluster)(['annotate', 'secret', 'arpeggio', '-n', 'demo', 'arpeggio.dev/ignore-scan-denied-']);
+  await expect.poll(search, patiently).toMatch(/were not seen: .*NOPERM.*Grant the account \+scan/);
+  const command = 'annotate secret arpeggio -n demo arpeggio.dev/ignore-scan-denied=true';
+  expect((await plugin('doctor')).stderr).toContain(`turn this warning off: kubectl ${command}`);
+  await kubectlOf(cluster)(command.split(' '));
+  await expect.poll(search, patiently).not.toContain('were not seen');
 });

@@ -158,10 +158,14 @@ describe('a queue without a TaskQueue', () => {
     expect(await client.llen('natvie')).toBe(3);
   });
 
-  test('may be missed among too many keys, which is said', async () => {
+  test('may be missed among too many keys or without the right to SCAN, which is said', async () => {
     const keys = Array.from({ length: 5_000 }, (_, at) => `filler-${at}`);
     await client.mset(...keys.flatMap((key) => [key, '']));
+    await client.call('ACL', 'SETUSER', 'blind', 'on', '>blind', '~*', '+@all', '-scan');
+    const blind = client.duplicate({ username: 'blind', password: 'blind' });
+    onTestFinished(() => blind.disconnect());
     expect((await otherQueuesOnRedis({ client, prefix: '' }, new Set(), 1)).unseen).toBe('Redis has too many keys');
+    expect((await otherQueuesOnRedis({ client: blind, prefix: '' }, new Set())).unseen).toContain('NOPERM');
   });
 });
 

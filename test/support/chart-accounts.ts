@@ -5,9 +5,20 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { callRedis } from './redis-call.ts';
 import type { RunningRedis } from './redis.ts';
 
-type Secret = { readonly type?: string; readonly metadata: { readonly namespace: string } } & {
+type Secret = {
+  readonly type?: string;
+  readonly metadata: { readonly namespace: string; readonly annotations?: Readonly<Record<string, string>> };
   readonly stringData: Readonly<Record<string, string>>;
 };
+
+/** The Secrets that the chart makes for its bundled Redis and these namespaces. */
+export async function renderChartSecrets(helm: string, namespaces: readonly string[]): Promise<Secret[]> {
+  const values = `redis.enabled=true,redis.connectionNamespaces={${namespaces.join(',')}}`;
+  const chart = join(REPOSITORY, 'charts', 'arpeggio');
+  const shown = ['--show-only', 'templates/redis.yaml'];
+  const manifests = loadAll(await runCommand(helm, ['template', 'arpeggio', chart, '--set', values, ...shown]));
+  return (manifests as (Secret | null)[]).filter((each) => each?.stringData !== undefined) as Secret[];
+}
 
 /**
  * Creates the same accounts in a Redis as the chart creates in its bundled one. Returns a URL for each of these
@@ -18,11 +29,7 @@ export async function addChartAccounts(
   redis: RunningRedis,
   namespaces: readonly string[],
 ): Promise<Readonly<Record<string, string>>> {
-  const values = `redis.enabled=true,redis.connectionNamespaces={${namespaces.join(',')}}`;
-  const chart = join(REPOSITORY, 'charts', 'arpeggio');
-  const shown = ['--show-only', 'templates/redis.yaml'];
-  const manifests = loadAll(await runCommand(helm, ['template', 'arpeggio', chart, '--set', values, ...shown]));
-  const secrets = (manifests as (Secret | null)[]).filter((each) => each?.stringData !== undefined) as Secret[];
+  const secrets = await renderChartSecrets(helm, namespaces);
   const settings = secrets.map(({ stringData }) => stringData['redis.conf'] ?? '').join('\n');
   for (const line of settings.split('\n').filter((each) => each.startsWith('user '))) {
     await callRedis(redis.url, 'ACL', 'SETUSER', ...line.split(' ').slice(1));

@@ -27,6 +27,9 @@ metadata:
   namespace: {{ . }}
   labels:
     {{- include "arpeggio.labels" $root | nindent 4 }}
+  annotations:
+    # Namespaces share this Redis, and SCAN would show them each other's keys.
+    arpeggio.dev/ignore-scan-denied: "true"
 type: arpeggio.dev/connection
 {{- if $root.Values.rabbitmq.enabled }}
 data: # where Helm removes the key again when RabbitMQ is switched off

@@ -1,7 +1,10 @@
 import { defined } from '#core/base/defined.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
+import { ignoreScanDeniedAnnotation } from '#core/connection/scan-annotation.ts';
 import type { Stray } from '#core/resources/queue-contents/stray.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { OtherQueues } from '#io/brokers/queue-contents.ts';
+import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { OpenQueue, QueueDoor } from '../contents/queue-door.ts';
 
 /** A queue in which tasks wait and that has no TaskQueue. */
@@ -52,9 +55,8 @@ async function straysIn(door: QueueDoor, { namespace, own, others }: Home, warni
     if (!opened.ok) continue;
     const connection = opened.value;
     const { broker, ref } = connection;
-    const { queues, unseen } = (await broker.otherQueues?.(known)) ?? { queues: [] };
-    if (unseen !== undefined)
-      warnings.push(`connection ${ref.name} may have queues without a TaskQueue that were not seen: ${unseen}`);
+    const { queues, ...gap } = (await broker.otherQueues?.(known)) ?? { queues: [] };
+    warnings.push(...warningsOf(connection, gap));
     for (const { name, waiting } of queues) {
       known.add(name);
       const stray = { connection: ref.name, waiting, ...defined({ nearest: nearestWord(name, own.map(wireNameOf)) }) };
@@ -62,4 +64,16 @@ async function straysIn(door: QueueDoor, { namespace, own, others }: Home, warni
     }
   }
   return found;
+}
+
+function warningsOf(
+  { ref, ignoresScanDenied }: OpenConnection,
+  { unseen, isScanDenied }: Omit<OtherQueues, 'queues'>,
+): string[] {
+  if (unseen === undefined) return [];
+  const warning = `connection ${ref.name} may have queues without a TaskQueue that were not seen: ${unseen}`;
+  if (isScanDenied !== true) return [warning];
+  if (ignoresScanDenied === true) return [];
+  const annotate = `kubectl annotate secret ${ref.name} -n ${ref.namespace} ${ignoreScanDeniedAnnotation}=true`;
+  return [`${warning}. Grant the account +scan, or turn this warning off: ${annotate} (which restarts its workers)`];
 }

@@ -15,6 +15,11 @@ const notForTasks = /(^|\.)pidbox$|^celeryev(\.|$)/;
 /** Celery sends a task without a route to the exchange and queue of this name. */
 const defaultExchange = 'celery';
 
+/** Why a search may have missed queues. Empty if it was complete. */
+type Gap = Omit<OtherQueues, 'queues'>;
+
+const tooManyKeys: Gap = { unseen: 'Redis has too many keys' };
+
 interface Search {
   readonly known: ReadonlySet<string>;
   /** The queues that have been found. */
@@ -34,30 +39,27 @@ export async function otherQueuesOnRedis(
   const queues: OtherQueues['queues'][number][] = [];
   const names = new Set<string>();
   try {
-    const isWhole = await collectQueues(options, { known, names, mostCalls });
+    const gap = await collectQueues(options, { known, names, mostCalls });
     const others = [...names].filter((name) => !known.has(name) && !notForTasks.test(name)).sort();
     for (const name of others.slice(0, MOST_QUEUES)) {
       const waiting = await countTasks(options, name).catch(unlessWrongType(0));
       if (waiting > 0) queues.push({ name, waiting });
     }
-    return isWhole && others.length <= MOST_QUEUES ? { queues } : { queues, unseen: 'Redis has too many keys' };
+    return { queues, ...(others.length > MOST_QUEUES ? tooManyKeys : gap) };
   } catch (error) {
     if (!(error instanceof BrokerUnavailable)) throw error;
     return { queues, unseen: error.message };
   }
 }
 
-/**
- * Collects the queues of all exchanges, and resolves to false if Redis has too many keys for that. An account may lack SCAN
- * by design, as in a Redis that namespaces share. That is no fault to report: the exchanges with known names are read instead.
- */
-async function collectQueues(options: QueueListsOptions, search: Search): Promise<boolean> {
+/** Collects the queues of all exchanges. If the account lacks SCAN, only the exchanges with known names are read. */
+async function collectQueues(options: QueueListsOptions, search: Search): Promise<Gap> {
   try {
-    return await scanExchanges(options, search);
+    return (await scanExchanges(options, search)) ? {} : tooManyKeys;
   } catch (error) {
     if (!(error instanceof BrokerUnavailable && error.isForbidden)) throw error;
     await collectBound(options, [defaultExchange, ...search.known], search.names);
-    return true;
+    return { unseen: error.message, isScanDenied: true };
   }
 }
 
