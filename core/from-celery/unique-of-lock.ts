@@ -10,6 +10,8 @@ export interface TaskLock {
   readonly hasOwnKey: boolean;
   /** `unlock_before_run`: a call during a run is not lost. */
   readonly endsBeforeRun: boolean;
+  /** celery-once's `blocking`: a repeated call waits for the lock, and then runs too. */
+  readonly isBlocking?: boolean;
   /** Its arguments are sent as JSON, without compression. */
   readonly isReadable: boolean;
   /** `kind` is that of Python's `inspect.Parameter`. */
@@ -34,6 +36,8 @@ type Key = { readonly key?: string; readonly remark?: string } | { readonly obst
 /** The entry of `unique` that does the work of a lock. */
 export function uniqueOfLock(task: string, lock: TaskLock): UniqueOfLock {
   const refused = (obstacle: string): UniqueOfLock => ({ remarks: [`${task} needs its lock, because ${obstacle}`] });
+  if (lock.isBlocking === true)
+    return refused('with blocking a repeated call waits and runs too, and unique would merge it');
   const found = keyOf(task, lock);
   if ('obstacle' in found) return refused(found.obstacle);
   const { remark, ...key } = found;

@@ -1,4 +1,4 @@
-"""Finds the tasks that take a lock of celery-once or celery-singleton. Nothing of these libraries is called."""
+"""Finds the tasks that take a lock of celery-once or celery-singleton, and releases the lock of a merged call."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from .signatures import signature_of
 
 if TYPE_CHECKING:
     from celery import Task
+    from celery.app.task import Context
 
 # By package and base class: the method that makes the key of a lock.
 KEY_METHODS = {('celery_once', 'QueueOnce'): 'get_key', ('celery_singleton', 'Singleton'): 'generate_lock'}
@@ -26,6 +27,7 @@ def lock_of(task: Task) -> dict[str, Any] | None:
             'keys': None if keys is None else [str(key) for key in _listed(keys)],
             'hasOwnKey': getattr(type(task), method, None) is not getattr(base, method, None),
             'endsBeforeRun': ends_before_run,
+            **({'isBlocking': True} if package == 'celery_once' and _is_blocking(task) else {}),
             'isReadable': task.serializer == 'json'
             and not (getattr(task, 'compression', None) or task.app.conf.task_compression),
             'parameters': [
@@ -34,6 +36,20 @@ def lock_of(task: Task) -> dict[str, Any] | None:
             ],
         }
     return None
+
+
+def release_singleton_lock(task: Task, request: Context) -> None:
+    """celery-singleton releases its lock in hooks, which a merged call skips. By default the lock never expires."""
+    if not any(base.__module__.startswith('celery_singleton.') for base in type(task).__mro__):
+        return
+    lock = task.generate_lock(task.name, request.args, request.kwargs)
+    if task.get_existing_task_id(lock) == request.id:
+        task.unlock(lock)
+
+
+def _is_blocking(task: Task) -> bool:
+    config = getattr(task, 'once_config', None)
+    return isinstance(config, dict) and bool((config.get('settings') or {}).get('blocking'))
 
 
 def _once_options(task: Task) -> tuple[object, bool]:

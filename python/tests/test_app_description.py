@@ -75,6 +75,15 @@ def test_locks_are_found_by_their_base_class_with_the_parameters_that_callers_pa
     ]
 
 
+def test_a_blocking_lock_of_celery_once_is_marked():
+    once = type('QueueOnce', (Task,), {'__module__': 'celery_once.tasks', 'once': {}})
+    app = Celery(set_as_current=False)
+    for name, settings in {'blocking': {'blocking': True}, 'plain': {}}.items():
+        app.task(name=name, shared=False, base=once, once_config={'settings': settings})(lambda: None)
+    locks = describe(app)['locks']
+    assert {name: lock.get('isBlocking') for name, lock in locks.items()} == {'blocking': True, 'plain': None}
+
+
 def test_a_locked_task_may_name_a_type_that_is_imported_only_for_type_checkers():
     singleton = type('Singleton', (Task,), {'__module__': 'celery_singleton.singleton'})
     # Before 3.14, Python evaluates an annotation at once, unless it is in quotes.

@@ -33,6 +33,7 @@ export const appDescriptionSchema = z.object({
       keys: z.array(z.string()).nullable(),
       hasOwnKey: z.boolean(),
       endsBeforeRun: z.boolean(),
+      isBlocking: z.boolean().exactOptional(),
       isReadable: z.boolean(),
       parameters: z.array(z.object({ name: z.string(), kind: z.string(), hasDefault: z.boolean() })),
     }),

@@ -9,11 +9,11 @@ const differences: Readonly<Record<TaskLock['library'], string>> = {
   'celery-once':
     'To take celery-once out of a task, remove base=QueueOnce and once=. A repeated call then gets the outcome of the one that runs, and no AlreadyQueued or REJECTED. Without a key, 7 and "7" then differ.',
   'celery-singleton':
-    'To take celery-singleton out of a task, remove base=Singleton, unique_on and its other options. A repeated call then has an id of its own with the outcome of the one that runs, and raises no DuplicateTaskError. With a key, 7 and "7" are then equal.',
+    'To take celery-singleton out of a task, remove base=Singleton, unique_on and its other options. A repeated call then has an id of its own with the outcome of the one that runs, and raises no DuplicateTaskError. Its revoke ends only that call: use revoke_unique to stop the run. With a key, 7 and "7" are then equal.',
 };
 
 const commonDifferences =
-  'Unlike a lock, unique never expires, however long a call waits or runs, and it holds within one queue. Calls whose own headers differ, such as a tenant, run one after the other instead of being merged. A call whose key is None is not merged, and one that the running task sends itself runs afterwards.';
+  'Unlike a lock, unique never expires, however long a call waits or runs, and it holds within one queue. Calls whose own headers differ, such as a tenant, run one after the other instead of being merged. 1 equals 1.0, a call whose key is None is not merged, and one that the running task sends itself runs afterwards.';
 
 /** What holds for all locks of the app. */
 export function lockComments({ locks, tasks }: AppDescription): readonly string[] {

@@ -21,6 +21,7 @@ from celery.exceptions import Ignore
 from celery.utils.saferepr import saferepr
 from kombu.exceptions import DecodeError
 
+from ..app_locks import release_singleton_lock
 from ..endings.ending import brief
 from ..shared_with_operator import BINARY_HEADER, FOLLOWS_HEADER, MERGED_HEADER, MERGED_INTO_FIELD
 from ..stand_ins.children import add_children
@@ -84,7 +85,7 @@ def _trace_merged(survivors: Survivors, task: Task, request: Context) -> Any:
         signals.task_postrun.send(**about, retval=outcome.result, state=outcome.status)
         _task_stack.pop()
         task.request_stack.pop()
-        _clean_up(task)
+        _clean_up(task, request)
     trace.logger.info('Task %s[%s] was merged into %s: %s', task.name, request.id, outcome.into, outcome.status)
     seconds = time.monotonic() - began
     if outcome.status == states.SUCCESS:
@@ -141,8 +142,9 @@ def _store_own_end(task: Task, outcome: Outcome) -> None:
         return
 
 
-def _clean_up(task: Task) -> None:
+def _clean_up(task: Task, request: Context) -> None:
     try:
+        release_singleton_lock(task, request)
         task.backend.process_cleanup()
         task.app.loader.on_process_cleanup()
     except Exception:

@@ -59,3 +59,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
     expect(remarks).toEqual([expect.stringContaining(why)]);
   },
 );
+
+test('a blocking lock gets no rule, since its repeated calls run too', () => {
+  expect(ofLock('a', null, { isBlocking: true })).toEqual({ remarks: [expect.stringContaining('t needs its lock')] });
+});
