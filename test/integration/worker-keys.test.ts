@@ -77,6 +77,12 @@ describe('equal calls of a Celery client', () => {
   let monitor: Redis;
   let seen: Readonly<Record<string, unknown>>;
 
+  async function commandsBeforeResult(id: string, status: string): Promise<readonly string[]> {
+    const isResult = (each: string): boolean => each.includes(`"${status}"`) && each.includes(`"task_id": "${id}"`);
+    await expect.poll(() => commands.some(isResult), slowly).toBe(true);
+    return commands.slice(0, commands.findIndex(isResult));
+  }
+
   beforeAll(async () => {
     const client = harness.queues;
     const lines = new RedisLines({ client, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
@@ -161,11 +167,14 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
     ['update-1', 'Ended', 'SUCCESS'],
     ['doomed-1', 'Ended', 'FAILURE'],
     ['expired-1', 'Gone', 'REVOKED'],
-    ['revoked-1', 'Gone', 'REVOKED'],
   ])('hear of %s as %s before anybody sees %s', async (id, how, status) => {
-    const isResult = (each: string): boolean => each.includes(`"${status}"`) && each.includes(`"task_id": "${id}"`);
-    await expect.poll(() => commands.some(isResult), slowly).toBe(true);
-    const before = commands.slice(0, commands.findIndex(isResult));
+    const before = await commandsBeforeResult(id, status);
     expect(before.filter((each) => each.endsWith(` ${id} ${how}`))).not.toEqual([]);
+  });
+
+  // A stored revoke removes the survivor in Redis, so no worker has to report it.
+  test('have a new survivor before anybody sees the old one as REVOKED', async () => {
+    const before = await commandsBeforeResult('revoked-1', 'REVOKED');
+    expect(before).toContainEqual(expect.stringMatching(/^ZADD \S+\$line\$ \d+ revoked-2$/));
   });
 });
