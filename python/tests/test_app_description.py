@@ -78,8 +78,12 @@ def test_locks_are_found_by_their_base_class_with_the_parameters_that_callers_pa
 def test_a_blocking_lock_of_celery_once_is_marked():
     once = type('QueueOnce', (Task,), {'__module__': 'celery_once.tasks', 'once': {}})
     app = Celery(set_as_current=False)
+
+    def work():
+        pass
+
     for name, settings in {'blocking': {'blocking': True}, 'plain': {}}.items():
-        app.task(name=name, shared=False, base=once, once_config={'settings': settings})(lambda: None)
+        app.task(name=name, shared=False, base=once, once_config={'settings': settings})(work)
     locks = describe(app)['locks']
     assert {name: lock.get('isBlocking') for name, lock in locks.items()} == {'blocking': True, 'plain': None}
 

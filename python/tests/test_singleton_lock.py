@@ -5,6 +5,10 @@ from celery.app.task import Context
 from arpeggio_launcher.app_locks import release_singleton_lock
 
 
+def work(number):
+    return number
+
+
 @pytest.mark.parametrize(('holder', 'left'), [('merged', {}), ('survivor', {'work[7]': 'survivor'})])
 def test_a_merged_call_releases_only_its_own_lock(holder, left):
     locks = {'work[7]': holder}
@@ -15,6 +19,6 @@ def test_a_merged_call_releases_only_its_own_lock(holder, left):
         'unlock': lambda _self, lock: locks.pop(lock),
     }
     app = Celery(set_as_current=False)
-    app.task(name='work', shared=False, base=type('Singleton', (Task,), methods))(lambda: None)
+    app.task(name='work', shared=False, base=type('Singleton', (Task,), methods))(work)
     release_singleton_lock(app.tasks['work'], Context(id='merged', args=[7], kwargs={}))
     assert locks == left
