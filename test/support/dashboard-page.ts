@@ -8,6 +8,8 @@ const PATIENCE_MS = 60_000;
 export function startBrowser(): Promise<Browser> {
   return chromium.launch({
     executablePath: chromiumProgram,
+    // No page uses WebGL, and to emulate a graphics card takes processor time.
+    args: ['--disable-gpu', '--disable-software-rasterizer'],
     // Chromium does not start as root with its sandbox.
     chromiumSandbox: process.getuid?.() !== 0,
     timeout: PATIENCE_MS,
@@ -25,7 +27,12 @@ export interface Opening {
 
 /** Signs in to the dashboard with a token, and opens one of its pages. */
 export async function openDashboardPage(browser: Browser, { url, token, address, options }: Opening): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width: 1360, height: 860 }, ...options });
+  // While a page loads, its animated placeholder would be drawn 60 times a second.
+  const context = await browser.newContext({
+    viewport: { width: 1360, height: 860 },
+    reducedMotion: 'reduce',
+    ...options,
+  });
   context.setDefaultTimeout(PATIENCE_MS);
   const page = await context.newPage();
   await signIn(page, `${url}#token=${token}`);
