@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { celeryPython, startCeleryWorker } from '../../test/support/celery.ts';
 import { ROOT } from '../../scripts/command.ts';
@@ -75,7 +75,7 @@ export async function driveClient<T>(
       CELERY_BROKER_URL: amqpUrl ?? redisUrl,
       CELERY_RESULT_BACKEND: redisUrl,
       PYTHONDONTWRITEBYTECODE: '1',
-      PYTHONPATH: join(ROOT, 'python'),
+      PYTHONPATH: [join(ROOT, 'python'), process.env['PYTHONPATH'] ?? []].flat().join(delimiter),
     },
     timeout: DRIVE_WITHIN_MS,
     maxBuffer: 64 * 1024 * 1024,
