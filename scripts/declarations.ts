@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import ts from 'typescript';
 import { ROOT } from './command.ts';
@@ -18,12 +19,11 @@ const importing = /(from |import\()(['"])([^'"]+)\2/g;
  * import. Throws when one of them imports another package, because ours installs no dependencies.
  */
 export function declarationsOf(entries: readonly string[]): ReadonlyMap<string, string> {
-  const emit = emitterOf(entries);
+  const options = readCompilerOptions();
   const wanted = new Map<string, string>();
   const visit = (path: string): void => {
     if (wanted.has(path)) return;
-    const text = emit(path);
-    if (text === undefined) throw new Error(`no types were made for ${path}`);
+    const text = declarationOf(path, options);
     const targets: string[] = [];
     const rewritten = text.replaceAll(importing, (_all, before: string, quote: string, name: string) => {
       const source = sourceOf(name, path);
@@ -48,23 +48,23 @@ function sourceOf(name: string, from: string): string | undefined {
   throw new Error(`${from}: its types come from ${name}, which users of the package do not have`);
 }
 
-/** Makes one file of declarations at a time. Users need few of them, and to make all doubles the time of packing. */
-function emitterOf(entries: readonly string[]): (path: string) => string | undefined {
+/**
+ * Makes the declarations of one source file without reading its imports, as TypeScript's `isolatedDeclarations` does. To
+ * infer a missing type, the compiler would have to load the whole program, which takes five times as long.
+ */
+function declarationOf(path: string, compilerOptions: ts.CompilerOptions): string {
+  const fileName = path.replace(/\.d\.ts$/, '.ts');
+  const source = readFileSync(join(ROOT, fileName), 'utf8');
+  const options = { fileName, compilerOptions, reportDiagnostics: true };
+  const { outputText, diagnostics = [] } = ts.transpileDeclaration(source, options);
+  if (diagnostics.length === 0) return outputText;
+  const host = { getCurrentDirectory: () => '', getCanonicalFileName: (name: string) => name, getNewLine: () => '\n' };
+  throw new Error(`the package's types need explicit annotations:\n${ts.formatDiagnostics(diagnostics, host)}`);
+}
+
+function readCompilerOptions(): ts.CompilerOptions {
   const { config } = ts.readConfigFile(join(ROOT, 'tsconfig.json'), (path) => ts.sys.readFile(path)) as {
     config: { compilerOptions: object };
   };
-  const { options } = ts.convertCompilerOptionsFromJson(
-    { ...config.compilerOptions, noEmit: false, declaration: true, emitDeclarationOnly: true, removeComments: false },
-    ROOT,
-  );
-  const program = ts.createProgram(
-    entries.map((entry) => join(ROOT, entry)),
-    { ...options, rootDir: ROOT, noCheck: true },
-  );
-  return (path) => {
-    const source = program.getSourceFile(join(ROOT, path.replace(/\.d\.ts$/, '.ts')));
-    let emitted: string | undefined;
-    if (source !== undefined) program.emit(source, (_path, text) => (emitted = text));
-    return emitted;
-  };
+  return ts.convertCompilerOptionsFromJson(config.compilerOptions, ROOT).options;
 }

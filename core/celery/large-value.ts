@@ -132,7 +132,10 @@ export function hasListParts(text: string): boolean {
  * The draft of a message whose arguments have kept references: they get a mark that no text could know, and the worker
  * learns it from a header. `isNew`: workers of 0.3.0 must refuse the message, whatever its arguments are.
  */
-export function withMarkedValues(draft: TaskMessageDraft, { isNew = false } = {}): TaskMessageDraft {
+export function withMarkedValues(
+  draft: TaskMessageDraft,
+  { isNew = false }: { isNew?: boolean } = {},
+): TaskMessageDraft {
   const { argsText, kwargsText, deliveryTag: mark, headers = [], task } = draft;
   if (!isNew && !hasReference(argsText) && !hasReference(kwargsText)) return draft;
   const given = isNew || hasListParts(argsText) || hasListParts(kwargsText) ? [mark, task, 2] : [mark, task];

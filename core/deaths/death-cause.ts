@@ -49,7 +49,7 @@ const signalNames =
   );
 
 /** In the words of billiard, which Celery's users know. */
-export function bySignal(signal: number, name = signalNames[signal - 1]): DeathCause {
+export function bySignal(signal: number, name: string | undefined = signalNames[signal - 1]): DeathCause {
   return name === undefined ? `signal ${signal}` : `signal ${signal} (SIG${name.replace(/^SIG/, '')})`;
 }
 
