@@ -22,8 +22,17 @@ async function buildInto(folder: string): Promise<void> {
   for (const name of ['kubectl-arpeggio.mjs', 'start.mjs'])
     copyFileSync(join(REPOSITORY, 'cli', name), join(lib, name));
   await build({
-    ...{ absWorkingDir: REPOSITORY, entryPoints: ['cli/kubectl/main.ts'], outfile: join(lib, 'kubectl.mjs') },
-    ...{ bundle: true, platform: 'node', target: 'node22.18', format: 'esm', logLevel: 'warning' },
+    absWorkingDir: REPOSITORY,
+    entryPoints: { kubectl: 'cli/kubectl/main.ts' },
+    outdir: lib,
+    outExtension: { '.js': '.mjs' },
+    bundle: true,
+    // A command loads only its own code.
+    splitting: true,
+    platform: 'node',
+    target: 'node22.18',
+    format: 'esm',
+    logLevel: 'warning',
     define: embeddedPython,
     banner: { js: esmBanner },
   });

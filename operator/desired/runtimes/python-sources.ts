@@ -4,12 +4,12 @@ import { join } from 'node:path';
 /** The text of each file, by its path below `python/`. */
 export type PythonSources = Readonly<Record<string, string>>;
 
-/** Set in a bundle, which has no folder `python/` beside it. */
-declare const BUNDLED_PYTHON_SOURCES: PythonSources | undefined;
+/** The sources as JSON. Set in a bundle, which has no folder `python/` beside it. */
+declare const BUNDLED_PYTHON_SOURCES: string | undefined;
 
 /** The Python that runs in the pods of Celery pools, in the order of the paths. */
 export function pythonSources(): PythonSources {
-  if (typeof BUNDLED_PYTHON_SOURCES === 'object') return BUNDLED_PYTHON_SOURCES;
+  if (typeof BUNDLED_PYTHON_SOURCES === 'string') return JSON.parse(BUNDLED_PYTHON_SOURCES) as PythonSources;
   const root = join(import.meta.dirname, '../../../python');
   const paths = ['arpeggio_celery', 'arpeggio_launcher', 'pod_commands'].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => `${folder}/${path}`),
