@@ -36,7 +36,10 @@ type Manifest = {
   rules?: { apiGroups: string[]; resources: string[]; verbs: string[] }[];
 };
 
-async function rendered(...values: string[]): Promise<Manifest[]> {
+/** The CRDs are nine tenths of the chart's text, and depend only on the values below `crds`. */
+const rendered = (...values: string[]): Promise<Manifest[]> => renderedWithCrds('crds.install=false', ...values);
+
+async function renderedWithCrds(...values: string[]): Promise<Manifest[]> {
   const text = await helm('template', 'arpeggio', chart, '--namespace', namespace, ...settings(values));
   return (loadAll(text) as (Manifest | null)[]).filter((manifest) => manifest !== null);
 }
@@ -105,14 +108,14 @@ describe('rendering', () => {
   });
 
   test('carries the CRDs of the repository, kept when the chart goes', async () => {
-    const manifests = (await rendered()).filter(({ kind }) => kind === 'CustomResourceDefinition');
+    const manifests = (await renderedWithCrds()).filter(({ kind }) => kind === 'CustomResourceDefinition');
     expect(manifests).toHaveLength(resourceKinds.length);
     for (const { metadata, spec } of manifests) {
       const file = join(REPOSITORY, 'crds', `${metadata.name.split('.')[0] ?? ''}.yaml`);
       expect(spec).toEqual((load(readFileSync(file, 'utf8')) as Manifest).spec);
       expect(metadata.annotations).toEqual({ 'helm.sh/resource-policy': 'keep' });
     }
-    expect(named(await rendered('crds.install=false'), 'CustomResourceDefinition')).toEqual([]);
+    expect(named(await renderedWithCrds('crds.install=false'), 'CustomResourceDefinition')).toEqual([]);
   });
 
   test('names every kind in the roles of the operator, the dashboard and users', async () => {
@@ -223,7 +226,7 @@ describe('rendering', () => {
   test('renders the same twice when it is given its password', async () => {
     const values = [...redisValues, 'rabbitmq.enabled=true'];
     const given = [...values, 'redis.password=0123456789abcdef'];
-    const [one, other, unnamed] = await Promise.all([rendered(...given), rendered(...given), rendered(...values)]);
+    const [one, other, unnamed] = await Promise.all([given, given, values].map((each) => renderedWithCrds(...each)));
     expect(one).toEqual(other);
     expect(one).not.toEqual(unnamed);
   });

@@ -375,11 +375,4 @@ describe('admission', () => {
     await install();
     expect(await kubectl(['get', 'awf', 'frozen', '-o', 'name'])).toBe('workflow.arpeggio.dev/frozen\n');
   });
-
-  test('helm install takes over CRDs that were applied from their folder', async () => {
-    await helm('uninstall', 'arpeggio', '--namespace', namespace);
-    await kubectl(['delete', 'crd', '--all']);
-    await kubectl(['apply', '-f', join(REPOSITORY, 'crds')]);
-    await install();
-  });
 });

@@ -31,7 +31,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-// Helm takes these CRDs over in the next test, as the manual promises.
+// Helm takes these CRDs over in the next test, as the manual promises. No other test checks that.
 test.each(documentedInstalls(ways.crds))('$page: $command', async ({ command }) => {
   await run(command);
   await run('kubectl wait --for=condition=Established crd --all');
