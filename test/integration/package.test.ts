@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -131,9 +131,6 @@ const sending = (load: string): string => `(async () => {
   console.log(await new Client({ kubernetes: { kubeconfig: 'absent.yaml' } }).connect().catch(({ name }) => name), hasKubernetes);
 })()`;
 
-const manifestIn = (path: string): Record<string, unknown> =>
-  JSON.parse(readFileSync(join(path, 'package.json'), 'utf8')) as Record<string, unknown>;
-
 describe('the package that npm run package makes', () => {
   beforeAll(async () => {
     const packed = await npmArchive();
@@ -234,22 +231,6 @@ describe('the package that npm run package makes', () => {
 
   test('has classes that instanceof knows, whether require or import loaded them', async () => {
     expect((await run(process.execPath, ['-e', twoCopies], { cwd: user, env })).stdout).toBe('5 []\n');
-  });
-
-  test('is what npm makes of a clone that it installs from', async () => {
-    const clone = join(folder, '_cacache/tmp/git-clone1');
-    const apart = new Set(['node_modules', '.git', 'dist'].map((name) => join(root, name)));
-    cpSync(root, clone, { recursive: true, filter: (path) => !apart.has(path) });
-    symlinkSync(join(root, 'node_modules'), join(clone, 'node_modules'));
-    const before = manifestIn(clone);
-    await run('npm', ['run', 'prepare'], { cwd: clone, env });
-    const installed = manifestIn(join(user, 'node_modules/arpeggio'));
-    expect(manifestIn(clone)).toEqual(installed);
-    const { stdout } = await run(process.execPath, [join(clone, 'cli/arpeggio.mjs'), '--version'], { env });
-    expect(stdout.trim()).toBe(installed['version']);
-    // npm goes by what it read before.
-    expect(before['bin']).toEqual(installed['bin']);
-    expect([before['dependencies'], before['optionalDependencies']]).toEqual([undefined, undefined]);
   });
 
   test('says what it needs when Node is too old', async () => {

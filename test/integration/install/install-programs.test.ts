@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -6,7 +6,9 @@ import { tryCommand } from '../../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { celeryPython } from '../../support/celery.ts';
 import { documentedInstalls, ways } from './documented-installs.ts';
+import { emptyVenv } from './empty-venv.ts';
 import { npmArchive } from './npm-archive.ts';
+import { addTarballUrls } from './tarball-urls.ts';
 import { commitAll, copySources, typed, version } from './users-shell.ts';
 
 /** The manual's commands for npm and pip, as they are written. Only the path of the clone is filled in. */
@@ -20,10 +22,25 @@ const patience = { timeout: 900_000 };
 
 beforeAll(async () => {
   copySources(clone);
+  addTarballUrls(clone);
   await commitAll(clone);
   symlinkSync(join(REPOSITORY, 'node_modules'), join(clone, 'node_modules'));
 });
 afterAll(() => rmSync(top, { recursive: true }));
+
+const manifestIn = (folder: string): Record<string, unknown> =>
+  JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>;
+
+/** Whether npm has built the package from Git or unpacked the archive, it is the one that `npm run package` makes. */
+async function expectPackage(installed: string): Promise<void> {
+  const manifest = manifestIn(installed);
+  const packed = await typed(`tar -xzOf ${await npmArchive()} package/package.json`, { cwd: top });
+  expect(manifest).toEqual(JSON.parse(packed));
+  expect(await typed('node cli/arpeggio.mjs --version', { cwd: installed })).toBe(`${version}\n`);
+  // From Git, npm reads these fields before the package is built.
+  const { bin, dependencies, optionalDependencies } = manifestIn(clone);
+  expect([bin, dependencies, optionalDependencies]).toEqual([manifest['bin'], undefined, undefined]);
+}
 
 /** Both programs are installed: one runs a workflow, and the other starts. */
 async function expectPrograms(prefix: string, cwd: string): Promise<void> {
@@ -45,6 +62,7 @@ test.each(documentedInstalls(ways.npm))('$page: $command', patience, async ({ co
   writeFileSync(join(project, 'package.json'), '{}');
   await typed(withClone(command), { cwd: project });
   expect(readdirSync(join(project, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['arpeggio']);
+  await expectPackage(join(project, 'node_modules/arpeggio'));
   await expectPrograms('npx --no -- ', project);
 });
 
@@ -67,8 +85,8 @@ test.each(documentedInstalls(ways.singleFile))('$page: $command', patience, asyn
 
 test.each(documentedInstalls(ways.pip))('$page: $command', patience, async ({ command }) => {
   const cwd = scratch();
-  await typed('python3 -m venv venv', { cwd });
-  const shell = { cwd, bin: join(cwd, 'venv/bin'), env: { PIP_COMPILE: 'false' } };
+  const bin = await emptyVenv(await celeryPython({}), join(cwd, 'venv'));
+  const shell = { cwd, bin, env: { PIP_COMPILE: 'false' } };
   await typed(command, shell);
   // pip only warns of an extra that does not exist, so each package and each extra is imported.
   const modules = command.replace('pip install', '').match(/(?<![\w-])[a-z]\w+/g) ?? [];

@@ -9,6 +9,7 @@ import { makeCliWheel } from '../../../scripts/release/cli-wheel.ts';
 import { root, type Ended } from '../../scenarios/cli/process.ts';
 import { celeryPython, exampleRequirements, withPytest } from '../../support/celery.ts';
 import { documentedInstalls, ways } from './documented-installs.ts';
+import { emptyVenv } from './empty-venv.ts';
 import { copySources, typed, version } from './users-shell.ts';
 
 const run = promisify(execFile);
@@ -37,7 +38,7 @@ beforeAll(async () => {
   cpSync(join(root, 'test/integration/install/wheel'), join(folder, 'tests'), { recursive: true });
   mkdirSync(temporary);
   const withTests = await celeryPython({ requirements: withPytest });
-  await run(withTests, ['-m', 'venv', venv]);
+  await emptyVenv(withTests, venv);
   const commandOf = (way: RegExp): string => documentedInstalls(way)[0]?.command ?? 'false';
   await typed(commandOf(ways.wheel), { cwd: folder });
   await makeCliWheel({ target: dist, npmFolder: join(dist, 'npm'), platform: 'any' });

@@ -32,7 +32,9 @@ export function typed(command: string, { cwd, bin, env = {} }: ShellOptions): Pr
 /** Makes a repository of the files in a folder. */
 export async function commitAll(folder: string): Promise<void> {
   const git = 'git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false';
-  await typed(`git init -q && git add -A && ${git} commit -qm all`, { cwd: folder });
+  // Without these settings, every clone searches for deltas and compresses all files again.
+  await typed('git init -q && git config core.compression 0 && git config pack.window 0', { cwd: folder });
+  await typed(`git add -A && ${git} commit -qm all`, { cwd: folder });
 }
 
 /** Copies this repository as it is now, with changes that are not committed, and without what is built or installed. */
