@@ -1,12 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { build } from 'esbuild';
+import { bundleCli, cliEntries as entries } from './cli-bundle.ts';
 import { durationText, ROOT } from './command.ts';
 import { bundleCommonJsClient } from './commonjs-client.ts';
 import { declarationsOf } from './declarations.ts';
-import { embeddedPython } from './embedded-python.ts';
-import { esmBanner } from './esm-banner.ts';
 import { bundledPackages, noticeOf, readLicense } from './licenses.ts';
 import { entryFields } from './package-entries.ts';
 import { makeCliWheel, wheelPlatformOf } from './release/cli-wheel.ts';
@@ -25,46 +23,6 @@ const folder = join(target, 'npm');
  * package too: when someone installs from Git, npm reads `bin` before the package is built.
  */
 const lib = join(folder, 'cli');
-
-/**
- * Modules that are loaded from outside the bundle, and threads, which start from files of their own. They share common
- * chunks.
- */
-const entries = {
-  main: 'cli/main.ts',
-  kubectl: 'cli/kubectl/main.ts',
-  tasks: 'worker-image/tasks/task-api.ts',
-  client: 'sdk/client-api.ts',
-  testing: 'cli/testing/testing-api.ts',
-  pytest: 'cli/pytest/main.ts',
-  'local-task-thread': 'cli/local/local-task-thread.ts',
-  'lifeline-thread': 'worker-image/tasks/lifeline-thread.ts',
-};
-
-/** Bundles everything, so that the package has no dependencies to install. */
-async function bundle(): Promise<readonly string[]> {
-  const { metafile } = await build({
-    absWorkingDir: ROOT,
-    entryPoints: entries,
-    outdir: lib,
-    bundle: true,
-    splitting: true,
-    define: embeddedPython,
-    chunkNames: 'chunk-[hash]',
-    platform: 'node',
-    target: 'node22.18',
-    format: 'esm',
-    outExtension: { '.js': '.mjs' },
-    banner: { js: esmBanner },
-    legalComments: 'none',
-    metafile: true,
-    logLevel: 'warning',
-  });
-  return bundledPackages(metafile);
-}
-
-/** Plain JavaScript that a shell starts, and what it imports. */
-const launchers = ['arpeggio.mjs', 'kubectl-arpeggio.mjs', 'start.mjs'];
 
 function manifest(): object {
   const { name, version, description, license, bin } = JSON.parse(
@@ -101,7 +59,7 @@ if (option === '--single-file') {
 }
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(lib, { recursive: true });
-const packages = await bundle();
+const packages = bundledPackages(await bundleCli(lib));
 await bundleCommonJsClient(lib);
 for (const [path, text] of declarationsOf([entries.tasks, entries.client, entries.testing]))
   for (const types of ['types', 'types/commonjs']) {
@@ -110,10 +68,6 @@ for (const [path, text] of declarationsOf([entries.tasks, entries.client, entrie
   }
 // TypeScript takes the kind of a module from the nearest package.json.
 writeFileSync(join(folder, 'types/commonjs/package.json'), '{ "type": "commonjs" }\n');
-for (const launcher of launchers) {
-  copyFileSync(join(ROOT, 'cli', launcher), join(lib, launcher));
-  chmodSync(join(lib, launcher), 0o755);
-}
 copyFileSync(join(ROOT, 'LICENSE'), join(folder, 'LICENSE'));
 copyFileSync(join(ROOT, 'cli/README.md'), join(folder, 'README.md'));
 writeFileSync(join(folder, 'licenses.txt'), noticeOf(packages.map((path) => readLicense(join(ROOT, path)))));

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { arpeggio, CliProcess } from './process.ts';
+import { arpeggio, startCli } from './bundled-cli.ts';
 
 const examples = ['image-thumbnail', 'ml-pipeline', 'risky-division', 'sum-of-squares'].map(
   (name) => `examples/${name}/workflow.yaml`,
@@ -16,7 +16,7 @@ describe('arpeggio check', () => {
   test('says all that is wrong with a file, one a line, and ends with 2', async () => {
     const stdin =
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: { name: x }\nspec:\n  chain:\n    - tsk: a\n    - { task: b, args: 1 }\n';
-    const { code, out, err } = await new CliProcess(['check', '-'], { stdin }).ended;
+    const { code, out, err } = await startCli(['check', '-'], { stdin }).ended;
     expect({ code, out }).toEqual({ code: 2, out: '' });
     expect(err.split('\n').filter((line) => /^stdin:\d+:\d+: error: spec\.chain\[[01]\]/.test(line))).toHaveLength(3);
   });
@@ -24,7 +24,7 @@ describe('arpeggio check', () => {
   test('warnings alone are no failure', async () => {
     const stdin =
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: { name: x }\nspec: { task: a, args: [1.0] }\n';
-    const { code, err } = await new CliProcess(['check', '-'], { stdin }).ended;
+    const { code, err } = await startCli(['check', '-'], { stdin }).ended;
     expect(code).toBe(0);
     expect(err).toContain('stdin:4:25: warning: the API server would serve 1.0 as 1');
   });

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { arpeggio, root } from './process.ts';
+import { CliProcess, root } from './process.ts';
 
 /** What pages of the examples show of `arpeggio run`: the command, and the lines below it. */
 function shown(): readonly { readonly page: string; readonly argv: readonly string[]; readonly said: string }[] {
@@ -25,7 +25,7 @@ function comparable(text: string): readonly string[] {
 }
 
 test.each(shown())('$page shows what is printed today', async ({ argv, said }) => {
-  const { out, err } = await arpeggio(...argv);
+  const { out, err } = await new CliProcess(argv).ended;
   expect(comparable(err + out)).toEqual(comparable(said));
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { CliProcess } from './process.ts';
+import { startCli } from './bundled-cli.ts';
 
 const call = (task: string, args: readonly unknown[] = []) => ({
   task,
@@ -10,7 +10,7 @@ const call = (task: string, args: readonly unknown[] = []) => ({
 });
 const printed = (input: unknown, ...options: readonly string[]) => {
   const stdin = typeof input === 'string' ? input : JSON.stringify(input);
-  return new CliProcess(['from-celery', '-', ...options], { stdin }).ended;
+  return startCli(['from-celery', '-', ...options], { stdin }).ended;
 };
 
 describe('arpeggio from-celery', () => {
@@ -31,7 +31,7 @@ describe('arpeggio from-celery', () => {
         '',
       ].join('\n'),
     );
-    const checked = await new CliProcess(['check', '-'], { stdin: out }).ended;
+    const checked = await startCli(['check', '-'], { stdin: out }).ended;
     expect(checked.err).toBe('0 errors, 0 warnings (1 sound Workflow, 0 TaskQueues, 0 WorkerPools)\n');
   });
 
@@ -40,7 +40,7 @@ describe('arpeggio from-celery', () => {
     const { code, out, err } = await printed(conf);
     expect(code).toBe(0);
     expect(err).toContain('warning: the route of video.* sets priority');
-    const checked = await new CliProcess(['check', '-'], { stdin: out }).ended;
+    const checked = await startCli(['check', '-'], { stdin: out }).ended;
     expect(checked.err).toBe('0 errors, 0 warnings (0 sound Workflows, 2 TaskQueues, 0 WorkerPools)\n');
   });
 

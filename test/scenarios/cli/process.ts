@@ -9,10 +9,12 @@ export interface Ended {
   readonly err: string;
 }
 
-interface CliOptions {
+export interface CliOptions {
   readonly stdin?: string;
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
+  /** The folder that holds `cli/arpeggio.mjs`. Default: this checkout, which runs the sources. */
+  readonly home?: string;
 }
 
 /** The command line as a process of its own. */
@@ -23,8 +25,8 @@ export class CliProcess {
   #out = '';
   #err = '';
 
-  constructor(argv: readonly string[], { stdin, cwd = root, env = process.env }: CliOptions = {}) {
-    const child = spawn(process.execPath, [`${root}/cli/arpeggio.mjs`, ...argv], { cwd, env });
+  constructor(argv: readonly string[], { stdin, cwd = root, env = process.env, home = root }: CliOptions = {}) {
+    const child = spawn(process.execPath, [`${home}/cli/arpeggio.mjs`, ...argv], { cwd, env });
     this.#child = child;
     child.stdin.end(stdin ?? '');
     child.stdout.setEncoding('utf8').on('data', (text: string) => (this.#out += text));
@@ -53,8 +55,4 @@ export class CliProcess {
   signal(name: NodeJS.Signals): void {
     this.#child.kill(name);
   }
-}
-
-export function arpeggio(...argv: readonly string[]): Promise<Ended> {
-  return new CliProcess(argv).ended;
 }

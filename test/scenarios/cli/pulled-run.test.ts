@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { arpeggio } from './process.ts';
+import { arpeggio } from './bundled-cli.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'arpeggio-pulled-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import { arpeggio, CliProcess, root, type Ended } from './process.ts';
+import { arpeggio, startCli } from './bundled-cli.ts';
+import { CliProcess, root, type Ended } from './process.ts';
 
 const tasks = 'test/scenarios/cli/tasks';
 
@@ -13,7 +14,7 @@ function workflow(spec: object, name = 'try'): string {
 }
 
 function run(spec: object, ...options: readonly string[]): Promise<Ended> {
-  return new CliProcess(['run', '-', '-t', tasks, ...options], { stdin: workflow(spec) }).ended;
+  return startCli(['run', '-', '-t', tasks, ...options], { stdin: workflow(spec) }).ended;
 }
 
 describe('the examples', () => {
@@ -73,7 +74,9 @@ describe('the examples', () => {
 
   test('risky-division fails with 1, tells where, and has no result', async () => {
     const file = 'examples/risky-division/workflow.yaml';
-    const ended = await arpeggio('run', file, '--tasks', 'examples/risky-division', '--name', 'risky-division');
+    const argv = ['run', file, '--tasks', 'examples/risky-division', '--name', 'risky-division'];
+    // From the sources: the bundle has no run-task.ts that a stack could name.
+    const ended = await new CliProcess(argv).ended;
     expect(ended).toMatchObject({ code: 1, out: '' });
     expect(ended.err).toContain('spec: task divide failed with ZeroDivisionError: division by zero\n    at divide');
     expect(ended.err).toContain('Succeeded   on_fail  spec.linkError[0]');
@@ -114,7 +117,7 @@ describe('what is written', () => {
   test('leaves tasks the whole environment, whatever its names, and nothing of ours', async () => {
     const env = { ...process.env, 'shop.url': 'http://shop/?a=b c' };
     const argv = ['run', '-', '-t', tasks, '-q'];
-    const { out } = await new CliProcess(argv, { stdin: workflow({ task: 'environment' }), env }).ended;
+    const { out } = await startCli(argv, { stdin: workflow({ task: 'environment' }), env }).ended;
     const given = JSON.parse(out) as Record<string, string>;
     const ours = (names: object): string[] =>
       Object.keys(names)
@@ -207,7 +210,7 @@ describe('cancelling', () => {
   };
 
   test('Ctrl-C asks what runs to stop, runs handlers, and ends with 130', async () => {
-    const process = new CliProcess(['run', '-', '-t', tasks, '-c', '2'], { stdin: workflow(spec) });
+    const process = startCli(['run', '-', '-t', tasks, '-c', '2'], { stdin: workflow(spec) });
     await process.says('Running     polite');
     await process.says('Running     leisurely');
     process.signal('SIGINT');
@@ -218,7 +221,7 @@ describe('cancelling', () => {
   });
 
   test('a second Ctrl-C leaves at once, whatever runs', async () => {
-    const process = new CliProcess(['run', '-', '-t', tasks], { stdin: workflow({ task: 'rude' }) });
+    const process = startCli(['run', '-', '-t', tasks], { stdin: workflow({ task: 'rude' }) });
     await process.says('Running     rude');
     process.signal('SIGINT');
     await process.says('cancelling');
@@ -230,7 +233,7 @@ describe('cancelling', () => {
   });
 
   test('SIGTERM cancels, and ends with 143', async () => {
-    const process = new CliProcess(['run', '-', '-t', tasks], { stdin: workflow({ task: 'polite' }) });
+    const process = startCli(['run', '-', '-t', tasks], { stdin: workflow({ task: 'polite' }) });
     await process.says('Running     polite');
     process.signal('SIGTERM');
     expect(await process.ended).toMatchObject({ code: 143 });
@@ -310,7 +313,7 @@ describe('what cannot be run ends with 2 and the way out', () => {
       said: 'the module is broken on purpose',
     },
   ])('$why', async ({ argv, stdin = '', said }) => {
-    const ended = await new CliProcess(argv, { stdin }).ended;
+    const ended = await startCli(argv, { stdin }).ended;
     expect(ended).toEqual({ code: 2, out: '', err: expect.stringContaining(said) as string });
   });
 
@@ -349,7 +352,7 @@ describe('a module that cannot be loaded is told by its place and the way out, a
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cli-'));
     const path = join(folder, file);
     writeFileSync(path, text);
-    const { ended } = new CliProcess(['run', '-', '-t', path], { stdin: workflow({ task: 'x' }) });
+    const { ended } = startCli(['run', '-', '-t', path], { stdin: workflow({ task: 'x' }) });
     const { code, out, err } = await ended;
     rmSync(folder, { recursive: true });
     expect([code, out]).toEqual([2, '']);
@@ -360,7 +363,7 @@ describe('a module that cannot be loaded is told by its place and the way out, a
 
 test('several modules and folders are taken together', async () => {
   const spec = { chain: [{ task: 'numbers' }, { task: 'total' }] };
-  const { ended } = new CliProcess(
+  const { ended } = startCli(
     ['run', '-', '-q', '-t', `${root}/${tasks}/more-tasks.mjs`, '-t', 'examples/sum-of-squares'],
     {
       stdin: workflow(spec),

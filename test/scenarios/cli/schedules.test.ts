@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { CliProcess } from './process.ts';
+import { startCli } from './bundled-cli.ts';
 
-const piped = (stdin: string, ...words: readonly string[]) => new CliProcess([...words, '-'], { stdin }).ended;
+const piped = (stdin: string, ...words: readonly string[]) => startCli([...words, '-'], { stdin }).ended;
 
 test('from-celery --beat prints schedules for which check shows the next five times', async () => {
   const entries = {
@@ -56,7 +56,7 @@ test('check warns of a step that is longer than its field', async () => {
 
 test('run starts one run of a CronWorkflow, for the time of --at', async () => {
   const words = 'run examples/scheduled/cron-workflow.yaml -t examples/scheduled -n every-minute --at 2026-01-31T02:30';
-  const { code, out, err } = await new CliProcess(words.split(' ')).ended;
+  const { code, out, err } = await startCli(words.split(' ')).ended;
   expect([code, JSON.parse(out)]).toMatchObject([0, { startedAt: '2026-01-31T02:30:00Z' }]);
   expect(err).toContain('every-minute: runs for 2026-01-31T02:30:00Z; previousTime is 2026-01-31T02:29:00Z\n');
 });

@@ -1,0 +1,51 @@
+// Bundles the command line and the modules of the npm package.
+import { chmodSync, copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { build, type Metafile } from 'esbuild';
+import { ROOT } from './command.ts';
+import { embeddedPython } from './embedded-python.ts';
+import { esmBanner } from './esm-banner.ts';
+
+/**
+ * Modules that are loaded from outside the bundle, and threads, which start from files of their own. They share common
+ * chunks.
+ */
+export const cliEntries = {
+  main: 'cli/main.ts',
+  kubectl: 'cli/kubectl/main.ts',
+  tasks: 'worker-image/tasks/task-api.ts',
+  client: 'sdk/client-api.ts',
+  testing: 'cli/testing/testing-api.ts',
+  pytest: 'cli/pytest/main.ts',
+  'local-task-thread': 'cli/local/local-task-thread.ts',
+  'lifeline-thread': 'worker-image/tasks/lifeline-thread.ts',
+};
+
+/** Plain JavaScript that a shell starts, and what it imports. */
+const launchers = ['arpeggio.mjs', 'kubectl-arpeggio.mjs', 'start.mjs'];
+
+/** Writes the bundle and its launchers to `outdir`. It includes all dependencies, so the package has none to install. */
+export async function bundleCli(outdir: string): Promise<Metafile> {
+  const { metafile } = await build({
+    absWorkingDir: ROOT,
+    entryPoints: cliEntries,
+    outdir,
+    bundle: true,
+    splitting: true,
+    define: embeddedPython,
+    chunkNames: 'chunk-[hash]',
+    platform: 'node',
+    target: 'node22.18',
+    format: 'esm',
+    outExtension: { '.js': '.mjs' },
+    banner: { js: esmBanner },
+    legalComments: 'none',
+    metafile: true,
+    logLevel: 'warning',
+  });
+  for (const launcher of launchers) {
+    copyFileSync(join(ROOT, 'cli', launcher), join(outdir, launcher));
+    chmodSync(join(outdir, launcher), 0o755);
+  }
+  return metafile;
+}
