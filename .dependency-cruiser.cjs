@@ -22,7 +22,6 @@ const orderOf = ([part, folders]) =>
 module.exports = {
   forbidden: [
     ...Object.entries(rooms).flatMap(orderOf),
-    rule('no-cycles', {}, { circular: true }, 'A cycle means two files are one thought.'),
     rule('core-is-pure', { path: '^core/' }, { dependencyTypes: ['core'] }, 'core does no IO: no node: modules.'),
     rule(
       'core-stands-alone',
@@ -183,6 +182,8 @@ module.exports = {
     ),
   ],
   options: {
+    // Its search for cycles walks the graph once per import. test/architecture.test.ts finds them in one walk.
+    skipAnalysisNotInRules: true,
     tsConfig: { fileName: 'tsconfig.json' },
     tsPreCompilationDeps: true,
     doNotFollow: { path: 'node_modules' },

@@ -26,6 +26,18 @@ function sourcesBelow(folder: string): string[] {
     .map((path) => `${folder}/${path}`);
 }
 
+/** One cycle for each import that leads back into the path of a depth-first search. Empty exactly if the graph has none. */
+function cyclesIn(imports: ReadonlyMap<string, readonly string[]>): string[] {
+  const visited = new Set<string>();
+  const visit = (file: string, path: readonly string[]): string[] => {
+    if (path.includes(file)) return [[...path.slice(path.indexOf(file)), file].join(' → ')];
+    if (visited.has(file)) return [];
+    visited.add(file);
+    return (imports.get(file) ?? []).flatMap((imported) => visit(imported, [...path, file]));
+  };
+  return [...imports.keys()].flatMap((file) => visit(file, []));
+}
+
 const present = readdirSync(root).filter((name) => layers.includes(name));
 const sources = present.flatMap(sourcesBelow);
 
@@ -62,6 +74,13 @@ describe('the layers', () => {
     expect(violations).toEqual([]);
   });
 
+  test('no imports form a cycle', () => {
+    const imports = new Map(
+      result.modules.map(({ source, dependencies }) => [source, dependencies.map(({ resolved }) => resolved)]),
+    );
+    expect(cyclesIn(imports)).toEqual([]);
+  });
+
   test('of the programs only the local mode takes the shells of others, and it does', () => {
     const programs = /^(core|io|operator|worker-image|cli|examples)\//;
     const takers = result.modules.filter(({ source, dependencies }) =>
@@ -90,6 +109,11 @@ describe('the layers', () => {
     });
     expect((cruised.output as ICruiseResult).summary.violations.length).toBeGreaterThan(0);
   });
+});
+
+test('a cycle of imports is seen, and two ways to one file are none', () => {
+  const imports = { a: ['b', 'c'], b: ['c', 'd'], c: [], d: ['e'], e: ['b'], f: ['f'] };
+  expect(cyclesIn(new Map(Object.entries(imports)))).toEqual(['b → d → e → b', 'f → f']);
 });
 
 describe('the core reaches for nothing outside', () => {
