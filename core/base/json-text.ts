@@ -32,10 +32,10 @@ const json = JSON as unknown as {
 
 /**
  * Matches text that may contain a number whose spelling JavaScript would lose. All other text goes to the plain parser,
- * which is ten times as fast. The pattern looks only where a value can begin, so that dates and UUIDs in strings do not
+ * which is ten times as fast. A match must begin and end where a value can, so that times and UUIDs in strings do not
  * match.
  */
-const delicateNumber = /(?:^|[:[,])\s*(?:-0|-?[0-9]{16}|-?[0-9]+[.eE])/;
+const delicateNumber = /(?:^|[:[,])\s*(?:-0|-?[0-9]{16}|-?[0-9]+[.eE])[0-9.eE+-]*\s*(?:[,\]}]|$)/;
 
 export const nullText = 'null' as JsonText;
 

@@ -16,6 +16,16 @@ describe('JSON that keeps the text of its numbers', () => {
     expect(stringifyJson(parseJson(text))).toBe(text);
   });
 
+  test.each(['1.0', '-0', '-0.0', '1E+3', '1.50e-7', '9007199254740993'])(
+    '%s keeps its text before all that can follow a value',
+    (number) => {
+      for (const around of ['#', ' # ', '[#]', '[#,1]', '[1, # ,1]', '{"a":#}', '{"a":\n#\r\n\t}']) {
+        const text = around.replace('#', number);
+        expect(stringifyJson(parseJson(text))).toBe(text.replaceAll(/\s/g, ''));
+      }
+    },
+  );
+
   test('an ordinary number is an ordinary number', () => {
     expect(parseJson('[1,2.5]')).toEqual([1, 2.5]);
     expect(isRawNumber(parseJson('1.0'))).toBe(true);
