@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { documentedInstalls, ways } from './documented-installs.ts';
+import { addTarballUrls } from './tarball-urls.ts';
 import { copySources, typed } from './users-shell.ts';
 
 /**
@@ -54,6 +55,7 @@ async function runStage(stage: string): Promise<string> {
   const ignored = readFileSync(join(REPOSITORY, '.dockerignore'), 'utf8').trim().split('\n');
   const isSent = (path: string): boolean => !ignored.some((rule) => matchesGlob(relative(REPOSITORY, path), rule));
   for (const [name, ...words] of instructions(stage, 'COPY|RUN')) {
+    if (name === 'RUN' && words[0] === 'npm') addTarballUrls(cwd);
     if (name === 'RUN') await typed(words.join(' '), { cwd });
     else if (words.join(' ') === '. .') copySources(cwd, isSent);
     else for (const file of words.slice(0, -1)) cpSync(join(REPOSITORY, file), join(cwd, words.at(-1) ?? '', file));
