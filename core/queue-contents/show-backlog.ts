@@ -1,6 +1,6 @@
 import type { BacklogFields } from '../resources/queue-contents/backlog.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
-import { strayLabel, type Stray } from '../resources/queue-contents/stray.ts';
+import type { Stray } from '../resources/queue-contents/stray.ts';
 import type { TaskQueue } from '../resources/task-queue.ts';
 import type { ApiObject } from './api-object.ts';
 import type { Column } from './table.ts';
@@ -8,6 +8,9 @@ import { keyCell } from './waiting/waiting-words.ts';
 
 export type Backlog = ApiObject<'Backlog'> & BacklogFields;
 export type KeyBacklog = ApiObject<'KeyBacklog'> & BacklogFields;
+
+/** A list of backlogs that asks for this label has the queues without a TaskQueue, and only those. */
+export const strayLabel = 'arpeggio.dev/stray';
 
 /** The object for what waits in a TaskQueue. It has the TaskQueue's name and labels. */
 export function showBacklog({ metadata }: TaskQueue, fields: BacklogFields): Backlog {

@@ -1,4 +1,4 @@
-import { guessesText } from '../scaling/ahead/shown-guesses.ts';
+import { guessesText } from '../scaling/ahead/guess-text.ts';
 import type { PoolSeen, Surroundings, Why } from './why.ts';
 
 /** Adds the expected work for which a pool has pods. */

@@ -1,5 +1,4 @@
-import type { Backlog } from '#core/queue-contents/show-backlog.ts';
-import { strayLabel } from '#core/resources/queue-contents/stray.ts';
+import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
 import { whyStray } from '#core/why/why-stray.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';

@@ -1,8 +1,5 @@
 import { z } from 'zod';
 
-/** A list of backlogs that asks for this label has the queues without a TaskQueue, and only those. */
-export const strayLabel = 'arpeggio.dev/stray';
-
 export const straySchema = z
   .strictObject({
     connection: z.string().describe('The connection in whose broker the queue is.'),

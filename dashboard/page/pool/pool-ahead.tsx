@@ -1,5 +1,5 @@
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
-import { guessText } from '#core/scaling/ahead/shown-guesses.ts';
+import { guessText } from '#core/scaling/ahead/guess-text.ts';
 import { useNow } from '../connection/use-now.ts';
 import { Ago } from '../parts/ago.tsx';
 

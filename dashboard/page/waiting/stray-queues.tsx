@@ -1,6 +1,5 @@
 import { warningsIn } from '#core/base/http-warnings.ts';
-import type { Backlog } from '#core/queue-contents/show-backlog.ts';
-import { strayLabel } from '#core/resources/queue-contents/stray.ts';
+import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
 import { whyStray } from '#core/why/why-stray.ts';
 import { readEvery } from '../connection/every-namespace.ts';
 import { dataPath, request } from '../connection/request.ts';

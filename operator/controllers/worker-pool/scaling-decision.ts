@@ -1,7 +1,7 @@
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { EarlierDecision, ScalingDecision } from '#core/resources/scaling-decision.ts';
-import { guessesText } from '#core/scaling/ahead/shown-guesses.ts';
+import { guessesText } from '#core/scaling/ahead/guess-text.ts';
 import type { ScalingSpec, WaitTarget } from '#core/scaling/decide.ts';
 import { secondsTime } from '../../conditions/condition-list.ts';
 import type { PoolPass } from './pool-pass.ts';

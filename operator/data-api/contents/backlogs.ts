@@ -1,11 +1,16 @@
 import { defined } from '#core/base/defined.ts';
 import { isSelected } from '#core/queue-contents/selector.ts';
-import { backlogColumns, showBacklog, showStrayBacklog, type Backlog } from '#core/queue-contents/show-backlog.ts';
+import {
+  backlogColumns,
+  showBacklog,
+  showStrayBacklog,
+  strayLabel,
+  type Backlog,
+} from '#core/queue-contents/show-backlog.ts';
 import { busiestKeys } from '#core/queue-contents/waiting/busiest-keys.ts';
 import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { backlogSchema, type BacklogFields } from '#core/resources/queue-contents/backlog.ts';
-import { strayLabel } from '#core/resources/queue-contents/stray.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { ParkedCount } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';

@@ -1,0 +1,29 @@
+/** Describes expected work in words. The dashboard's page imports this file, so it must not load a schema. */
+import { msOf } from '../../base/iso-date.ts';
+import type { ShownGuess } from '../../resources/start-ahead.ts';
+import type { WorkSource } from './expected-work.ts';
+
+const because: Readonly<Record<string, string | undefined>> = {
+  Timer: 'due',
+  DelayedMessage: 'due',
+  Schedule: 'scheduled',
+  Beat: 'scheduled',
+  History: 'expected from earlier runs',
+} satisfies Record<WorkSource, string>;
+
+/** `1 pod was started for train of Workflow a, due at …`. Undefined if no guess has pods. */
+export function guessesText(guesses: readonly ShownGuess[], nowMs?: number): string | undefined {
+  const [first, ...others] = guesses.filter(({ pods }) => pods > 0);
+  if (first === undefined) return undefined;
+  const more = others.reduce((sum, { pods }) => sum + pods, 0);
+  return guessText(first, nowMs) + (more === 0 ? '' : `, and ${more} more for other work`);
+}
+
+/** It names a time only while that lies ahead. So a text that is stored, and may be read at any time, gets no `nowMs`. */
+export function guessText({ pods, kept, work, source, expectedAt }: ShownGuess, nowMs?: number): string {
+  const many = pods === 1 ? '1 pod' : `${pods} pods`;
+  const verb = kept === true ? `${pods === 1 ? 'is' : 'are'} kept` : `${pods === 1 ? 'was' : 'were'} started`;
+  const [fact, how] = [`${many} ${verb} for ${work}`, because[source] ?? 'expected'];
+  if (nowMs === undefined) return source === 'History' ? `${fact}, ${how}` : fact;
+  return `${fact}, ${how} at ${msOf(expectedAt) > nowMs ? expectedAt : 'any moment'}`;
+}
