@@ -21,8 +21,10 @@ def waiting(queue):
 
 
 def wait_for(gate):
+    pause = 0.02
     while not notes.exists(f"test:open:{gate}"):
-        time.sleep(0.02)
+        time.sleep(pause)
+        pause = min(0.25, pause * 1.05)  # Some gates stay closed for minutes.
 
 
 def open_gate(gate):

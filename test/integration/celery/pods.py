@@ -33,8 +33,10 @@ def is_open(name):
 def wait(name):
     """Runs until somebody opens the gate."""
     notes.rpush("begun", name)
+    pause = 0.02
     while not is_open(name):
-        time.sleep(0.02)
+        time.sleep(pause)
+        pause = min(0.25, pause * 1.05)  # Some gates stay closed for minutes.
     return name
 
 

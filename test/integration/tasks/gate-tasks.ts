@@ -19,7 +19,9 @@ const isOpen = (name: string): boolean => existsSync(join(folder, `${name}.open`
 export async function gate(...args: unknown[]): Promise<string> {
   const { signal } = current();
   const name = note(args);
-  while (!isOpen(name) && !signal.aborted) await rest(20);
+  // Some gates stay closed for minutes, so the polling backs off. An abort ends the pause at once.
+  for (let pauseMs = 20; !isOpen(name) && !signal.aborted; pauseMs = Math.min(250, pauseMs * 1.05))
+    await rest(pauseMs, undefined, { signal }).catch(() => undefined);
   signal.throwIfAborted();
   return name;
 }
