@@ -107,6 +107,8 @@ function etcdArguments(folder: string, ports: ControlPlaneOptions['ports']): str
     ...['--listen-peer-urls', peer, '--initial-advertise-peer-urls', peer, '--initial-cluster', `arpeggio=${peer}`],
     // A power cut may destroy the data. That is acceptable in a cluster for trying out.
     '--unsafe-no-fsync',
+    // By default an idle etcd wakes up ten times a second for each of these. It has no peers, and no data to protect.
+    ...['--heartbeat-interval', '250', '--election-timeout', '1250', '--backend-batch-interval', '1s'],
   ];
 }
 

@@ -2,8 +2,8 @@ import { errorText } from '#core/base/error-text.ts';
 import { startClusterWithChart, type ClusterWithChart } from '../chart.ts';
 import { objectsAtRest, restoreObjects, type StoredObjects } from './stored-objects.ts';
 
-/** A cluster that nobody uses costs a thirtieth of a core. After this time that is a fair part of a new one's price. */
-const KEPT_MS = 90_000;
+/** After this time, an idle cluster has used about as much processor time as starting a new one would. */
+const KEPT_MS = 400_000;
 
 export interface StockedCluster {
   readonly cluster: ClusterWithChart;
