@@ -134,7 +134,11 @@ async function runCells(pool: TablePool, client: Client, start: Start): Promise<
   const untilEnded = async (some: readonly Cell[]): Promise<void> => {
     const rows = some.flatMap((cell) => survivorsOf(cell, start).map((each, at) => outcomesOf(cell, at + 1, each)));
     const expected = Object.assign({}, ...rows) as Record<string, unknown>;
+    const stored = Object.keys(expected).filter((id) => (expected[id] as unknown[])[0] !== 'PENDING');
     await until(async () => {
+      // Celery's client needs a round trip for each result, so it is asked only when all of them exist.
+      const results = await redis.mget(stored.map((id) => `${keyPrefix}celery-task-meta-${id}`));
+      expect(stored.filter((_, at) => results[at] === null)).toEqual([]);
       const outcomes = await client.ask('outcome', Object.keys(expected));
       expect(Object.fromEntries(Object.keys(expected).map((id, at) => [id, outcomes[at]]))).toEqual(expected);
     });
