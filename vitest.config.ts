@@ -8,10 +8,13 @@ import { patternsOf } from './tools/test-run/test-files.ts';
 /** What is polled for comes at once or not at all, and a machine that has much to do may need a minute for it. */
 const expect = { poll: { timeout: 90_000 } };
 
+/** Each poll of an API server costs both sides some milliseconds, and most of these polls go on for seconds. */
+const slowPolling = { expect: { poll: { ...expect.poll, interval: 200 } } };
+
 /** Node loads the sources itself, as it does outside tests, and keeps what it has compiled. */
 const experimental = { viteModuleRunner: false, nodeLoader: false };
 
-const setupFiles = ['test/support/note-time.ts', 'test/support/seed-properties.ts'];
+const setupFiles = ['test/support/note-time.ts', 'test/support/seed-properties.ts', 'test/support/print-failures.ts'];
 
 function suite(name: SuiteName, settings: object = {}) {
   // How long a test may take says nothing of the product: a machine may be ten times as slow as this one.
@@ -49,7 +52,7 @@ export default defineConfig({
       suite('conformance'),
       suite('end-to-end', withPrograms),
       suite('servers', { env: pinnedPython }),
-      suite('integration', { ...withPrograms, env: { ...withPrograms.env, ...pinnedPython } }),
+      suite('integration', { ...withPrograms, ...slowPolling, env: { ...withPrograms.env, ...pinnedPython } }),
       suite('cluster', { testTimeout: 900_000, hookTimeout: 1_800_000, fileParallelism: false, env: pinnedPython }),
     ],
   },

@@ -11,8 +11,9 @@ export type Stage = readonly Lane[];
 
 /**
  * The first stage finds most faults, and has the machine to itself so that it finds them soon. In the second, what
- * computes uses the time in which the clusters wait. In the third, files wait for servers or clocks, so many of them run
- * at once. Among all their processes the simulation would need 50% more processor time.
+ * computes uses the time in which the clusters wait. In the third, files wait for servers or clocks, so more of them run
+ * at once than there are cores. But each file's idle servers and operator use a tenth of a core, so more files than fill
+ * the cores only add work. Among all their processes the simulation would need 50% more processor time.
  */
 const STAGES: readonly Stage[] = [
   [[{ suites: ['static'], filesAtOnce: 1 }], [{ suites: ['unit'], filesAtOnce: 2 }]],
@@ -25,7 +26,7 @@ const STAGES: readonly Stage[] = [
     ],
     [{ suites: ['cluster'], filesAtOnce: 1 }],
   ],
-  [[{ suites: ['integration'], filesAtOnce: 6 }]],
+  [[{ suites: ['integration'], filesAtOnce: 4 }]],
 ];
 
 /** The stages, with nothing in them but these suites. */
