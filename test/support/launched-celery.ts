@@ -69,13 +69,21 @@ export async function startLaunched(options: LaunchOptions): Promise<BoundProces
   const redis = new Redis(options.redisUrl);
   try {
     const prefix = options.amqpUrl === undefined ? (options.connection?.['keyPrefix'] ?? '') : booksPrefixOf(options);
-    const earlier = Number(await redis.get(`${prefix}arp:i:${options.podUid}`));
+    const counter = async (): Promise<number> => Number(await redis.get(`${prefix}arp:i:${options.podUid}`));
+    const earlier = await counter();
+    // An operator that retires the pod's previous process raises the counter too, so the new number may not be the next.
+    const hasNewLease = async (): Promise<boolean> => {
+      const latest = await counter();
+      const numbers = Array.from({ length: latest - earlier }, (_, at) => latest - at);
+      const leases = numbers.map((number) => `${prefix}arp:w:${options.podUid}.${number}`);
+      return leases.length > 0 && (await redis.exists(leases)) > 0;
+    };
     const started = await launchCelery(options);
     const untilMs = Date.now() + READY_WITHIN_MS;
-    while ((await redis.exists(`${prefix}arp:w:${options.podUid}.${earlier + 1}`)) === 0) {
+    while (!(await hasNewLease())) {
       if (started.child.exitCode !== null || Date.now() > untilMs)
         throw new Error(`the Celery worker of ${options.podUid} did not start: ${started.output()}`);
-      await new Promise((resolve) => setTimeout(resolve, 20));
+      await new Promise((resolve) => setTimeout(resolve, 50));
     }
     return started;
   } finally {
