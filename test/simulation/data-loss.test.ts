@@ -16,7 +16,7 @@ test('a run that nobody remembers ends as DataLost if its checkpoint was too lar
   const { failures, uses } = tally;
   expect(failures).toEqual([]);
   expect(uses['NoCheckpointLeft']).toBeGreaterThan(0);
-}, 600_000);
+});
 
 test('a task whose result keeps vanishing fails, and the judge says why it accepts that', async () => {
   const strengths = new Map<FaultKind, number>([

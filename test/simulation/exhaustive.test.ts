@@ -61,35 +61,27 @@ const cases = scenarios.flatMap((scenario) => places.map((place) => ({ ...scenar
 const needsMoreThanCrash = ['WithdrawnTooLate', 'WritesAfterFault', 'UnevenAfterFault'] as const;
 
 describe('every crash point', () => {
-  test.each(cases)(
-    '$name (outbox: $isElsewhere)',
-    async ({ canvas, isElsewhere }) => {
-      const options = smallWorld(canvas, { isElsewhere });
-      const effects = await effectsOf(1, options);
-      expect(effects).toBeGreaterThan(10);
-      for (let effect = 1; effect <= effects; effect += 1) {
-        for (const when of ['Before', 'After'] as const) {
-          const { violation, findings } = await crashedAt(1, { effect, when }, options);
-          expect(violation === undefined ? '' : `crash ${when} call ${effect}: ${violation}`).toBe('');
-          expect(
-            needsMoreThanCrash.filter((name) => findings.uses.has(name)),
-            `${when} ${effect}`,
-          ).toEqual([]);
-        }
+  test.each(cases)('$name (outbox: $isElsewhere)', async ({ canvas, isElsewhere }) => {
+    const options = smallWorld(canvas, { isElsewhere });
+    const effects = await effectsOf(1, options);
+    expect(effects).toBeGreaterThan(10);
+    for (let effect = 1; effect <= effects; effect += 1) {
+      for (const when of ['Before', 'After'] as const) {
+        const { violation, findings } = await crashedAt(1, { effect, when }, options);
+        expect(violation === undefined ? '' : `crash ${when} call ${effect}: ${violation}`).toBe('');
+        expect(
+          needsMoreThanCrash.filter((name) => findings.uses.has(name)),
+          `${when} ${effect}`,
+        ).toEqual([]);
       }
-    },
-    600_000,
-  );
+    }
+  });
 });
 
 describe('every order with at most two preemptions', () => {
-  test.each(scenarios)(
-    '$name',
-    async ({ canvas }) => {
-      const { orders, violations } = await tryEveryOrder(canvas);
-      expect(violations).toEqual([]);
-      expect(orders).toBeGreaterThan(100);
-    },
-    1_200_000,
-  );
+  test.each(scenarios)('$name', async ({ canvas }) => {
+    const { orders, violations } = await tryEveryOrder(canvas);
+    expect(violations).toEqual([]);
+    expect(orders).toBeGreaterThan(100);
+  });
 });

@@ -11,10 +11,10 @@ describe.each(Object.entries(families))('the worlds of the family %s', (family, 
     expect(seeds).toBe(count);
     expect(checked[promise]).toBeGreaterThanOrEqual(count / 3);
     expect(faults).not.toEqual({});
-  }, 900_000);
+  });
 
   test(`break ${promise} with the planted bug ${bug}`, async () => {
     const { failures } = await runSeeds({ from: 1, count, family, bug, endsAtFailure: true, threads: 1 });
     expect(failures[0]?.violation).toMatch(`${promise}: `);
-  }, 900_000);
+  });
 });

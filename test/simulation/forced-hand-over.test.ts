@@ -18,7 +18,7 @@ const rows: readonly (readonly [name: string, setting: Setting, ...more: Force[]
 ];
 
 describe('a small run ends as the engine alone would end it, wherever it is handed over', () => {
-  test.for(rows)('%s', { timeout: 900_000 }, async ([, setting, ...more]) => {
+  test.for(rows)('%s', async ([, setting, ...more]) => {
     const [engine, loop] = [await courseOf(setting, 'Engine'), await courseOf(setting, 'Loop')];
     expect(engine).toMatchObject({ violation: undefined, points: [], wasHandedOver: false });
     expect(engine.outcome).toMatchObject({ status: { state: setting.fails ? 'Failed' : 'Succeeded' }, pastRuns: [{}] });

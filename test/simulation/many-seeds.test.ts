@@ -13,35 +13,29 @@ function isNear(worlds: number, recorded: number): boolean {
 }
 
 describe('the engine, in simulated worlds', () => {
-  test(
-    `keeps every promise in ${count} fixed ones, before judges as strict as recorded, goes the same way twice, and what is to be tried occurs`,
-    async () => {
-      const tally = await runSeeds({ ...fixedSeeds, twice: 200 });
-      const { seeds, failures, faults, coverage, excused } = tally;
-      console.log(strictnessText(tally));
-      const commands = failures.map(
-        ({ seed, violation }) => `npm run simulate -- --seed ${seed} --trace: ${violation}`,
-      );
-      expect(commands).toEqual([]);
-      expect(seeds).toBe(count);
-      // Worlds in which nothing goes wrong would prove nothing.
-      const struck = Object.values(faults).reduce((sum, times) => sum + times, 0);
-      expect(struck).toBeGreaterThan(count);
-      expect(neverMet(faults, coverage).filter((each) => !rarelyMet.has(each))).toEqual([]);
-      expect(tooSeldomChecked(tally), 'promises below their share in tools/simulation/oracle/promises.ts').toEqual([]);
-      const drifted = Object.entries(allowances)
-        .filter(([name, { worlds }]) => !isNear(excused[name] ?? 0, worlds))
-        .map(([name, { worlds }]) => `${name}: ${excused[name] ?? 0} worlds, recorded ${worlds}`);
-      expect(drifted, 'allowances whose count is not that of tools/simulation/oracle/allowances.ts').toEqual([]);
-    },
-    90 * 60_000,
-  );
+  test(`keeps every promise in ${count} fixed ones, before judges as strict as recorded, goes the same way twice, and what is to be tried occurs`, async () => {
+    const tally = await runSeeds({ ...fixedSeeds, twice: 200 });
+    const { seeds, failures, faults, coverage, excused } = tally;
+    console.log(strictnessText(tally));
+    const commands = failures.map(({ seed, violation }) => `npm run simulate -- --seed ${seed} --trace: ${violation}`);
+    expect(commands).toEqual([]);
+    expect(seeds).toBe(count);
+    // Worlds in which nothing goes wrong would prove nothing.
+    const struck = Object.values(faults).reduce((sum, times) => sum + times, 0);
+    expect(struck).toBeGreaterThan(count);
+    expect(neverMet(faults, coverage).filter((each) => !rarelyMet.has(each))).toEqual([]);
+    expect(tooSeldomChecked(tally), 'promises below their share in tools/simulation/oracle/promises.ts').toEqual([]);
+    const drifted = Object.entries(allowances)
+      .filter(([name, { worlds }]) => !isNear(excused[name] ?? 0, worlds))
+      .map(([name, { worlds }]) => `${name}: ${excused[name] ?? 0} worlds, recorded ${worlds}`);
+    expect(drifted, 'allowances whose count is not that of tools/simulation/oracle/allowances.ts').toEqual([]);
+  });
 
   test('keeps every promise in worlds whose canvases are no trees', async () => {
     const { seeds, failures } = await runSeeds({ from: 1, count: 80, graphs: true });
     expect(failures).toEqual([]);
     expect(seeds).toBe(80);
-  }, 1_800_000);
+  });
 
   test('keeps every promise in worlds whose tasks are cached', async () => {
     const { seeds, failures, excused } = await runSeeds({ from: 55, count: 40, cached: true });
@@ -49,7 +43,7 @@ describe('the engine, in simulated worlds', () => {
     expect(seeds).toBe(40);
     expect(excused['SameCall']).toBeGreaterThan(0);
     expect(excused['BatchesNoted']).toBeGreaterThan(0);
-  }, 1_800_000);
+  });
 
   test('are held to trying everything: a world without faults or events is told of', () => {
     expect(neverMet({}, {})).toContain('RedisWiped');

@@ -15,5 +15,4 @@ test.each([
     // Worlds in which the runs never change hands would prove nothing.
     expect(faults['OperatorHandsOver']).toBeGreaterThan(0);
   },
-  900_000,
 );

@@ -17,4 +17,4 @@ test('a failing seed is brought down to the faults that it takes, and fails with
     }
     return;
   }
-}, 1_800_000);
+});

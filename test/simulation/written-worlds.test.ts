@@ -14,7 +14,7 @@ const worlds = [
   ['CacheAfterFault', smallWorld(callsInTurn, faulty({ Slow: 0.2, AnswerLost: 0.1 }, 60_000))],
 ] as const;
 
-test.for(worlds)('%s, which no fixed world needs, is needed', { timeout: 600_000 }, async ([allowance, options]) => {
+test.for(worlds)('%s, which no fixed world needs, is needed', async ([allowance, options]) => {
   let isUsed = false;
   for (let seed = 1; seed <= 60 && !isUsed; seed += 1) {
     const { violation, findings } = await runSeed(seed, options);

@@ -4,7 +4,7 @@ import { runSeed } from '../../../tools/simulation/seed-run.ts';
 
 const worlds = 24;
 
-test('a pool with startAhead keeps every promise, with and without faults', { timeout: 600_000 }, async () => {
+test('a pool with startAhead keeps every promise, with and without faults', async () => {
   const [violations, ahead]: [string[], number[]] = [[], []];
   for (let seed = 1; seed <= worlds; seed += 1) {
     const { violation, coverage } = await runSeed(seed, {
