@@ -6,6 +6,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { startCli } from '../scenarios/cli/bundled-cli.ts';
 import { CliProcess, root } from '../scenarios/cli/process.ts';
 import { CeleryWorkflows } from '../support/celery-workflows.ts';
 import { celeryPython, exampleRequirements, plainCelery, withDjangoResults } from '../support/celery.ts';
@@ -55,7 +56,7 @@ const workflowFile = (spec: object, ...others: readonly object[]): string =>
 const task = (name: string, ...args: readonly unknown[]) => ({ task: `shop.${name}`, args });
 
 function run(file: string, words: readonly string[] = [], stdin = ''): CliProcess {
-  return new CliProcess(['run', file, '--app', 'shop', '-c', '4', ...words], { cwd: laptop, env, stdin });
+  return startCli(['run', file, '--app', 'shop', '-c', '4', ...words], { cwd: laptop, env, stdin });
 }
 
 /** A process that has ended may wait for ever for somebody to collect it. */
@@ -206,7 +207,7 @@ describe.concurrent('arpeggio run with a Celery app that has no client for Redis
 });
 
 describe.concurrent('arpeggio run', () => {
-  const inFolder = (...words: readonly string[]) => new CliProcess(['run', ...words], { cwd: folder, env }).ended;
+  const inFolder = (...words: readonly string[]) => startCli(['run', ...words], { cwd: folder, env }).ended;
 
   test('takes a file of shared tasks, under its name in its package', async ({ expect }) => {
     fileOf('', 'src/lab/__init__.py');
@@ -243,7 +244,7 @@ describe.concurrent('arpeggio run', () => {
     const file = fileOf('from django.contrib.auth.models import User', `${randomUUID()}/orders.py`);
     const own = await celeryPython({ requirements: withDjangoResults });
     const words = ['run', workflowFile({ task: 'any' }), '--tasks', file, '--python', own];
-    const { code, err } = await new CliProcess(words, { cwd: folder, env: { ...env, ...variables } }).ended;
+    const { code, err } = await startCli(words, { cwd: folder, env: { ...env, ...variables } }).ended;
     expect([code, err]).toEqual([2, expect.stringContaining("; Django is set up by the project's Celery app")]);
   });
 
