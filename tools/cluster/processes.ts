@@ -3,12 +3,15 @@ import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, readlinkSync
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findProgram } from './command.ts';
+import { CONTROL_PLANE_SLACK, withTimerSlack } from './timer-slack.ts';
 
 /**
  * Every process that we start has this variable, with the folder of its cluster as the value. Nothing else marks a
  * process as ours.
  */
 const MARK = 'ARPEGGIO_CLUSTER_PROCESS';
+
+const CONTROL_PLANE = new Set(['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kwok']);
 
 export type Launch = {
   readonly name: string;
@@ -46,13 +49,16 @@ function start(folder: string, what: Launch, binding: readonly string[]): number
   const network = what.network === undefined ? [] : ['nsenter', `--net=/run/netns/${what.network}`, '--'];
   const [command = '', ...args] = [...binding, ...network, what.command, ...what.args];
   const log = openSync(logPath, 'a');
+  const slackMs = CONTROL_PLANE.has(what.name) ? Number(process.env[CONTROL_PLANE_SLACK] ?? 0) : 0;
   try {
-    const child = spawn(command, args, {
-      detached: true,
-      cwd: folder,
-      stdio: ['ignore', log, log],
-      env: { ...process.env, ...what.env, [MARK]: `${folder}#${what.name}` },
-    });
+    const child = withTimerSlack(slackMs, () =>
+      spawn(command, args, {
+        detached: true,
+        cwd: folder,
+        stdio: ['ignore', log, log],
+        env: { ...process.env, ...what.env, [MARK]: `${folder}#${what.name}` },
+      }),
+    );
     // The caller waits for the program to answer, and so notices a failure. Without a listener this event would end the
     // whole script.
     child.on('error', () => undefined);

@@ -1,7 +1,12 @@
 import type { SuiteName } from './request.mjs';
 
 /** Suites that run in one call of Vitest. So no core waits for the last file of one before the next begins. */
-export type Batch = { readonly suites: readonly SuiteName[]; readonly filesAtOnce: number };
+export type Batch = {
+  readonly suites: readonly SuiteName[];
+  readonly filesAtOnce: number;
+  /** How late the timers of its processes may fire (`tools/cluster/timer-slack.ts`). */
+  readonly timerSlackMs?: number;
+};
 
 /** Batches that run one after the other. */
 export type Lane = readonly Batch[];
@@ -24,9 +29,9 @@ const STAGES: readonly Stage[] = [
       { suites: ['simulation'], filesAtOnce: 1 },
       { suites: ['servers'], filesAtOnce: 3 },
     ],
-    [{ suites: ['cluster'], filesAtOnce: 1 }],
+    [{ suites: ['cluster'], filesAtOnce: 1, timerSlackMs: 2 }],
   ],
-  [[{ suites: ['integration'], filesAtOnce: 4 }]],
+  [[{ suites: ['integration'], filesAtOnce: 4, timerSlackMs: 2 }]],
 ];
 
 /** The stages, with nothing in them but these suites. */

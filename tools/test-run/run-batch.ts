@@ -2,7 +2,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { runChecks, staticChecks } from '../checks/checks.ts';
-import { ROOT, runAloud, runByLines } from '../../scripts/command.ts';
+import { CONTROL_PLANE_SLACK, withTimerSlack } from '../cluster/timer-slack.ts';
+import { ROOT, runAloud, runByLines, type Command } from '../../scripts/command.ts';
 import { TIMES_FILE, type FileTime } from './file-times.ts';
 import type { Batch } from './lanes.ts';
 import {
@@ -49,15 +50,16 @@ async function runStatic(): Promise<Counted> {
   return { ...tally, failures, skippedTests: [], times: [] };
 }
 
-async function runVitest({ suites, filesAtOnce }: Batch, files: readonly string[], isAlone: boolean): Promise<Counted> {
+async function runVitest(batch: Batch, files: readonly string[], isAlone: boolean): Promise<Counted> {
+  const { suites, filesAtOnce, timerSlackMs = 0 } = batch;
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-test-'));
   const [reportFile, timesFile] = [join(folder, 'report.json'), join(folder, 'times.jsonl')];
   const paths = files.map((file) => join(ROOT, file));
   try {
-    const { code } = await (isAlone ? runAloud : runByLines)({
+    const command: Command = {
       name: 'vitest',
       // More memory saves API servers, kubectl and helm a quarter of their processor time, and a single thread a fifth.
-      env: { GOGC: '400', GOMAXPROCS: '1', [TIMES_FILE]: timesFile },
+      env: { GOGC: '400', GOMAXPROCS: '1', [CONTROL_PLANE_SLACK]: '20', [TIMES_FILE]: timesFile },
       argv: [
         'node',
         join(ROOT, 'node_modules', '.bin', 'vitest'),
@@ -67,7 +69,8 @@ async function runVitest({ suites, filesAtOnce }: Batch, files: readonly string[
         `--maxWorkers=${filesAtOnce}`,
         ...['--reporter=default', '--reporter=json', `--outputFile.json=${reportFile}`],
       ],
-    });
+    };
+    const { code } = await withTimerSlack(timerSlackMs, () => (isAlone ? runAloud : runByLines)(command));
     const [report] = jsonLines<VitestReport>(reportFile);
     const failures = failuresOf(report, code, paths).map(({ file, test }) => ({ file: relative(ROOT, file), test }));
     const skippedTests = skippedTestsOf(report).map((each) => ({ ...each, file: relative(ROOT, each.file) }));
