@@ -16,7 +16,7 @@ const server = redisOfFile();
 const pods: BoundProcess[] = [];
 let count = 0;
 const rabbit = rabbitOfFile();
-const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 20 });
+const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 50 });
 
 beforeEach(() => server.client().flushall());
 afterEach(async () => {
@@ -171,6 +171,9 @@ test.each<CeleryRelease>(['5.7.0', '5.2.7'])(
     await send(['wait', 'long']);
     await until(async () => expect(await client.hkeys(keys.book('here:ml:cpu:pod-b.1').unacked)).toEqual(['long.0!']));
     expect(await begun()).toEqual(['one', 'long']);
+    // The worker acknowledges the message just after it has noted that in the books, so before its next report.
+    await client.del(keys.lease('pod-b.1'));
+    await until(async () => expect(await client.exists(keys.lease('pod-b.1'))).toBe(1));
     await pods.pop()?.stop(0);
     expect(await broker.retire('pod-b', 'Stopped')).toBe(1);
     expect(await sendBack({ transport, client, keys })).toBe(1);

@@ -43,11 +43,23 @@ export function rabbitOfFile(release: RabbitRelease = '4.2'): RabbitOfFile {
     },
     manage: (method, path, body) => manageRabbit(ports().managementPort, method, path.replaceAll('VHOST', vhost), body),
     closeConnections: async () => {
-      const list = async () => (await file.manage('GET', '/vhosts/VHOST/connections')) as readonly { name: string }[];
-      await vi.waitFor(async () => expect(await list()).not.toEqual([]), { timeout: 90_000, interval: 20 });
-      // A client may have left by itself since.
-      const close = ({ name }: { name: string }) => file.manage('DELETE', `/connections/${encodeURIComponent(name)}`);
-      await Promise.allSettled((await list()).map(close));
+      // The server's statistics lag behind its connections. With `disable_stats` it looks at those directly.
+      const list = async (): Promise<string[]> => {
+        const all = (await file.manage('GET', '/connections?disable_stats=true')) as { name: string; vhost: string }[];
+        return all.filter((each) => each.vhost === vhost).map(({ name }) => name);
+      };
+      const polling = { timeout: 90_000, interval: 100 };
+      await vi.waitFor(async () => expect(await list()).not.toEqual([]), polling);
+      let open = await list();
+      const close = (name: string) =>
+        file.manage('DELETE', `/connections/${encodeURIComponent(name)}?disable_stats=true`);
+      await vi.waitFor(async () => {
+        const outcomes = await Promise.allSettled(open.map(close));
+        // A request may fail because its client has left by itself.
+        const listed = await list();
+        open = open.filter((name, at) => outcomes[at]?.status === 'rejected' && listed.includes(name));
+        expect(open).toEqual([]);
+      }, polling);
     },
   };
   beforeAll(async () => {
