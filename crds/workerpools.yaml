@@ -2661,6 +2661,9 @@ spec:
                   type: integer
                   minimum: 0
                   format: int64
+                continuesCanvases:
+                  description: Whether its workers send the next steps of small canvases themselves, which needs 0.5.0. Absent until a worker of its own image has run. Unless it is true, the operator sends every step of a canvas that uses one of its queues.
+                  type: boolean
                 rolledOutGeneration:
                   description: The latest metadata.generation with which the pool was ready and had no pods of an earlier one. While it is the current one, pods that start only follow the work.
                   type: integer

@@ -17,6 +17,7 @@ import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { RESULT_EXPIRES_SECONDS, RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { JoinBooks } from '#io/values/join-books.ts';
 import { openValueStore } from '#io/values/open-value-store.ts';
+import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
 import { RedisJoinBooks } from '#io/values/redis/redis-join-books.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
 import type { Config } from './config.ts';
@@ -34,6 +35,7 @@ export interface Connections {
   readonly values: ValueStore | undefined;
   readonly joins: JoinBooks;
   readonly chords: RedisChordCounter;
+  readonly claims: RedisStepClaims;
   readonly askWhereKnown: AskWhereKnown;
   readonly logicalClock: LogicalClock;
   readonly publishEvents: PublishEvents;
@@ -83,6 +85,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
     values: values?.store,
     joins: new RedisJoinBooks(resultsClient, resultPrefix),
     chords: new RedisChordCounter(resultsClient, resultPrefix),
+    claims: new RedisStepClaims(resultsClient, resultPrefix),
     askWhereKnown: (asked) => askWhereKnown(client, prefix, { ...asked, podUid }),
     logicalClock,
     publishEvents,

@@ -21,11 +21,11 @@ export const limits = {
   runningCanvases: 10_000,
   /** Size of the messages of one queue's live runs without an object. Further canvases wait in the queue. */
   liveObjectlessBytes: 32 * 1024 * 1024,
-  /** Elements and handlers of a small run. */
+  /** Elements and handlers of a canvas that workers drive. */
   smallRunSteps: 32,
-  /** Size of the stored form of its canvas, and size of the results that it keeps. */
+  /** Size of such a canvas as JSON. */
   smallRunBytes: 16 * 1024,
-  /** Size of the records of one queue's live small runs. Further canvases go to the engine. */
+  /** Size of the messages in the records of one connection's live small runs. Further canvases go to the engine. */
   liveSmallBytes: 224 * 1024 * 1024,
   /** A sent canvas is large from this size of its stored form on. Its plan is in memory while it is live. */
   largeCanvasBytes: 1024 * 1024,

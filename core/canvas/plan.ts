@@ -9,7 +9,7 @@ import { memberMessage, type SentMessage, type SentRun, type TemplateCaller } fr
 /**
  * The version of the rules by which plans are made from canvases. It is stored in the head of every run, and an
  * operator that does not know a run's version leaves the run alone. Raise it when the same canvas would be numbered or
- * connected in another way. Live small runs of the version before would then wait, and have no status that says so.
+ * connected in another way. Senders that write the indexes of worker-driven steps would then disagree with the plan.
  */
 export const planVersion = 2;
 

@@ -6,14 +6,14 @@ import type { TaskMessageDraft } from './task-message.ts';
 type Headers = Readonly<Record<string, JsonText>>;
 
 /** Celery's headers that say which task runs, when and how, and those by which RabbitMQ routes. */
-const reserved: ReadonlySet<string> = new Set(
+export const reservedHeaders: ReadonlySet<string> = new Set(
   `lang task id eta expires retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result
    replaced_task_nesting compression redelivered CC BCC __proto__`.split(/\s+/),
 );
 
 /** Whether a Celery client may give the tasks of its canvas a header of this name. */
 export function isClientHeader(name: string): boolean {
-  return !reserved.has(name) && !name.startsWith('arpeggio_');
+  return !reservedHeaders.has(name) && !name.startsWith('arpeggio_');
 }
 
 /** The texts that stand for the arguments of one task in logs and events. Clients give them to hide secrets. */

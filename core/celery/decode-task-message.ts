@@ -127,7 +127,8 @@ const none: ReadonlyMap<string, JsonText> = new Map();
 function customHeaders(raw: string, headers: Json): ReadonlyMap<string, JsonText> {
   const names = Object.keys(headers).filter((name) => !knownHeaders.has(name));
   if (names.length === 0) return none;
-  if (names.every((name) => typeof headers[name] === 'string')) {
+  // The header of a worker-driven step has no numbers, and scanning the text for it took a sixth of a worker's time.
+  if (names.every((name) => typeof headers[name] === 'string' || name === 'arpeggio_canvas')) {
     return new Map(names.map((name) => [name, stringifyJson(headers[name])]));
   }
   const span = topLevelSpan(raw, 'headers');

@@ -1,15 +1,20 @@
 import { isoOf } from '../base/iso-date.ts';
 import { entries, prepend } from '../base/json-span.ts';
-import type { JsonText } from '../base/json-text.ts';
+import { nullText, type JsonText } from '../base/json-text.ts';
 import { celeryPriority } from '../celery/celery-priority.ts';
+import { headerFields } from '../celery/client-headers.ts';
 import { listOption, stringOption, type Signature } from '../celery/signature.ts';
 import type { TaskMessage, TaskMessageDraft } from '../celery/task-message.ts';
+import { preparedOption } from '../sent-canvases/step-claim.ts';
 import { baggageHeader, traceparentHeader, tracestateHeader } from '../telemetry/trace.ts';
 import type { SettleContext } from './settle-context.ts';
 
 /** What a task passes on to the tasks that it starts. */
 export interface Given {
-  readonly parent: TaskMessage;
+  readonly parent: Pick<
+    TaskMessage,
+    'id' | 'rootId' | 'stamps' | 'stampedHeaders' | 'headers' | 'routingKey' | 'replyTo'
+  >;
   /** Prepended to the arguments unless the signature is immutable, such as the parent's result. */
   readonly args: readonly JsonText[];
   readonly context: SettleContext;
@@ -18,7 +23,7 @@ export interface Given {
 /** The message of one plain signature. A task without a queue of its own goes where its parent came from. */
 export function draftOf(signature: Signature, { parent, args, context }: Given): TaskMessageDraft {
   const { argsText, kwargsText, immutable, task } = signature;
-  return {
+  const draft = {
     id: stringOption(signature, 'task_id') ?? context.newId(),
     task,
     argsText: immutable ? argsText : args.reduceRight((rest, each) => prepend(each, rest), argsText),
@@ -35,10 +40,15 @@ export function draftOf(signature: Signature, { parent, args, context }: Given):
     deliveryTag: context.newId(),
     origin: context.origin,
   };
+  if (!signature.options.has(preparedOption)) return draft;
+  // A prepared signature has its own stamps, shadow and reprs among its headers.
+  const { group = null, groupIndex = null } = draft;
+  const fields = headerFields(draft.headers, new Map());
+  return { ...draft, stamps: '{}' as JsonText, stampedHeaders: nullText, ...fields, group, groupIndex };
 }
 
 /** What follows a task belongs to the same trace, unless its signature names another. */
-function headersOf(signature: Signature, parent: TaskMessage): ReadonlyMap<string, JsonText> {
+function headersOf(signature: Signature, parent: Given['parent']): ReadonlyMap<string, JsonText> {
   const own = entries(presentOption(signature, 'headers') ?? '{}') ?? new Map<string, JsonText>();
   if (own.has(traceparentHeader)) return own;
   const passed = [traceparentHeader, tracestateHeader, baggageHeader].flatMap((name) => {
@@ -68,7 +78,7 @@ function linksOf(signature: Signature): Pick<TaskMessageDraft, 'embed' | 'group'
 
 function destinationOf(
   signature: Signature,
-  parent: TaskMessage,
+  parent: Given['parent'],
   context: SettleContext,
 ): Pick<TaskMessageDraft, 'queue' | 'priority' | 'replyTo'> {
   return {

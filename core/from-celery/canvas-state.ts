@@ -11,8 +11,17 @@ export function progressText(
   id: string,
   { status, total }: { readonly status: WorkflowStatus; readonly total: number },
 ): string {
-  const resultText = stringifyJson({ done: status.done ?? 0, total: status.total ?? total });
-  return encodeResultMeta({ id, status: inProgress, resultText, children: childrenOf(status), dateDone: null });
+  return progressOfTasks(id, { done: status.done ?? 0, total: status.total ?? total }, taskIdsIn(status));
+}
+
+/** The same from the numbers, and from the ids of the tasks that were sent. */
+export function progressOfTasks(
+  id: string,
+  counts: { done: number; total: number },
+  taskIds: readonly string[],
+): string {
+  const resultText = stringifyJson(counts);
+  return encodeResultMeta({ id, status: inProgress, resultText, children: childrenOf(taskIds), dateDone: null });
 }
 
 /**
@@ -24,7 +33,7 @@ export function endText(
   { status, stored }: { readonly status: WorkflowStatus; readonly stored?: string | undefined },
 ): string {
   const dateDone = status.finishedAt?.replace('Z', '+00:00') ?? null;
-  return encodeResultMeta({ id, children: childrenOf(status), dateDone, ...endOf(status, stored) });
+  return encodeResultMeta({ id, children: childrenOf(taskIdsIn(status)), dateDone, ...endOf(status, stored) });
 }
 
 type End = Pick<ResultMeta, 'status' | 'resultText' | 'traceback'>;
@@ -63,7 +72,11 @@ function exceptionOf(status: string, exception: Parameters<typeof encodeExceptio
   return { status, resultText: encodeException(exception) };
 }
 
-/** Result tuples of the tasks that status shows, so that `result.children` can be followed. */
-function childrenOf({ steps = [] }: WorkflowStatus): readonly JsonText[] {
-  return steps.flatMap(({ taskId }) => (taskId === undefined ? [] : [stringifyJson([[taskId, null], null])]));
+function taskIdsIn({ steps = [] }: WorkflowStatus): readonly string[] {
+  return steps.flatMap(({ taskId }) => taskId ?? []);
+}
+
+/** Result tuples, so that `result.children` can be followed. */
+function childrenOf(taskIds: readonly string[]): readonly JsonText[] {
+  return taskIds.map((taskId) => stringifyJson([[taskId, null], null]));
 }

@@ -8,19 +8,14 @@ import { tasksIn } from '#core/canvas/inner-elements.ts';
 import { parseWorkflowSpec } from '#core/resources/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/spec-problem.ts';
 import type { WorkflowSpec } from '#core/resources/workflow.ts';
-import { CopyLimit } from './copy-limit.ts';
 import { folded } from './fold-members.ts';
 import { stepsWithoutHidden } from './hidden-arguments.ts';
 import { Notes } from './notes.ts';
-import { placeErrbacks } from './place-errbacks.ts';
+import { readSteps, type StepSurroundings } from './read-steps.ts';
 import { shownSteps, type ShowValue } from './shown-spec.ts';
 import { shownValue, valuesThatFit } from './shown-value.ts';
-import { taskQueueName } from './task-queue-name.ts';
-import { translateElement, translateHandlers } from './translate-element.ts';
-import { translateFinally } from './translate-finally.ts';
-import { nothingGiven, type Reading } from './translate-task.ts';
 import { Untranslatable } from './untranslatable.ts';
-import { noParts, type Fields } from './wire-signature.ts';
+import type { Fields } from './wire-signature.ts';
 import { noteWhatYamlLoses } from './yaml-losses.ts';
 
 /** The annotation of a Workflow that holds the stamps of its canvas, as JSON. */
@@ -35,13 +30,9 @@ export interface Translation extends Steps {
   readonly stamps?: JsonText;
 }
 
-export interface Surroundings extends Partial<Omit<Reading, 'notes' | 'copyLimit'>> {
+export interface Surroundings extends StepSurroundings {
   /** Fields of the run: `deadline`, `maxParallel`… */
   readonly run?: Fields;
-  /** Options of the call that sent the canvas, as the text of an object: `eta`, `link`, `link_error`. */
-  readonly options?: JsonText;
-  /** The signatures that run at the very end. */
-  readonly finally?: JsonPart | undefined;
   /** Only the spec is kept. So it has all arguments, however long they are, and the notes say what it cannot. */
   readonly isForYaml?: boolean;
 }
@@ -65,32 +56,6 @@ export function translateCanvas(
     if (error instanceof Untranslatable) return fail(error.message);
     throw error;
   }
-}
-
-function readSteps(canvas: JsonPart, surroundings: Surroundings, notes: Notes): Steps {
-  const {
-    taskQueueOf = taskQueueName,
-    declaredOf = () => ({}),
-    servesHighestFirst = false,
-    asCelery = false,
-  } = surroundings;
-  const { checkHeaders = () => undefined } = surroundings;
-  const reading: Reading = {
-    checkHeaders,
-    notes,
-    copyLimit: new CopyLimit(),
-    taskQueueOf,
-    declaredOf,
-    servesHighestFirst,
-    asCelery,
-  };
-  const all = JsonPart.of(surroundings.options ?? '{}').fields() ?? noParts;
-  const options = new Map([...all].filter(([name]) => name !== 'link' && name !== 'link_error'));
-  // Nothing can wait for the root, so a canvas with a name can also be sent alone.
-  const { name: _, ...root } = translateElement(canvas, { ...nothingGiven, options, path: 'canvas', reading });
-  const { link, linkError } = translateHandlers(all, 'send_task', reading);
-  const whole = { ...root, link: [...root.link, ...link], linkError: [...root.linkError, ...linkError] };
-  return { root: placeErrbacks(whole, { asCelery }), finally: translateFinally(surroundings.finally, reading) };
 }
 
 type Shown = Result<Pick<Translation, 'root' | 'finally' | 'spec'>, string>;

@@ -20,7 +20,7 @@ export interface ObjectlessRun extends Workflow {
     readonly isOwed?: boolean;
     /** The `status.rev` of an end that its client was told before the run came back for its Workflow. */
     readonly toldRev?: number | undefined;
-    /** Never stored: this is how a reader sees a live small run, whose slots stand in its record. */
+    /** Never stored: marks a run that the engine does not have, whose status a reader has made from its record. */
     readonly isSmall?: true;
   };
 }

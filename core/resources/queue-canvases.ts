@@ -32,6 +32,12 @@ export const canvasesSchema = z.strictObject({
     .describe(
       `How long each of these Workflows is kept after it has ended, unless the client sets another time. The default is ${canvasDefaults.ttlAfterFinished}.`,
     ),
+  driver: z
+    .enum(['Workers', 'Operator'])
+    .exactOptional()
+    .describe(
+      'Who sends the steps of a small canvas that has no Workflow. With Workers, the default, each worker sends the next step as in Celery, so runs go on without an operator. With Operator, the operator sends every step: it restores runs after a loss of Redis data, takes turns between teams, and records every run in the history. A queue with maxRunning always uses Operator.',
+    ),
   workflowAfter: span()
     .exactOptional()
     .describe(

@@ -177,6 +177,12 @@ export const workerPoolStatusSchema = z
       .describe(
         'Present while its workers are too old for some options of perKey and unique. 0: they are from before 0.4.0 and support none. 1: they are of 0.4.0.',
       ),
+    continuesCanvases: z
+      .boolean()
+      .exactOptional()
+      .describe(
+        'Whether its workers send the next steps of small canvases themselves, which needs 0.5.0. Absent until a worker of its own image has run. Unless it is true, the operator sends every step of a canvas that uses one of its queues.',
+      ),
     rolledOutGeneration: z
       .int()
       .min(0)

@@ -21,12 +21,13 @@ export interface ClusterObjects {
   readonly smallRuns?: readonly SmallRunCounts[];
 }
 
-/** Live small runs of a namespace, and their tasks. They count as Workflows that are running. */
+/** Live worker-driven runs of a namespace, and their tasks. They count as Workflows that are running. */
 export interface SmallRunCounts {
   readonly namespace: string;
   readonly live: number;
   readonly total: number;
   readonly done: number;
+  /** One for each run: the members of a group count once. */
   readonly inFlight: number;
 }
 

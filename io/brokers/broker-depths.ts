@@ -38,6 +38,8 @@ export interface WorkerLease {
   readonly done?: WorkReport;
   /** One of `keyRulesVersions`. Absent for workers from before 0.4.0. */
   readonly keyRulesVersion?: number;
+  /** Whether the worker claims the ends of worker-driven steps. Workers of 0.4.0 and before do not. */
+  readonly continuesCanvases?: true;
 }
 
 /** The lines of a queue with `perKey` or `unique`, as they were last tended. */

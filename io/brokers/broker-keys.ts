@@ -76,6 +76,11 @@ export class BrokerKeys {
     return `${this.traffic}:failed`;
   }
 
+  /** A hash with the `rule` and the `routes` for clients that send canvases directly (`core/sent-canvases/direct-rule.ts`). */
+  directRule(queue: string): string {
+    return `${this.traffic}:direct:${queue}`;
+  }
+
   /** How many messages workers have taken so far, by queue. */
   get taken(): string {
     return `${this.traffic}:taken`;

@@ -1,13 +1,11 @@
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
-import type { SmallRunStore } from './small-run-store.ts';
+import type { RecordStore } from '../sent-canvases/record-store.ts';
+import type { ObjectlessRequest, ShelfPage } from './run-queries.ts';
+import type { ReleasedSmallStore } from './released-small-runs.ts';
 
 /** `Failed` has every end but success. */
 export const shelves = ['Live', 'Succeeded', 'Failed'] as const;
 export type Shelf = (typeof shelves)[number];
-
-/** What a user may ask of a run without an object. */
-export const objectlessRequests = ['Workflow', 'Cancel', 'Retry'] as const;
-export type ObjectlessRequest = (typeof objectlessRequests)[number];
 
 export interface Asked {
   readonly name: string;
@@ -19,25 +17,6 @@ export interface ShelvedRun {
   readonly atMs: number;
   /** Its spec has only the keys that may change. */
   readonly run: ObjectlessRun;
-}
-
-export interface ShelfMark {
-  readonly atMs: number;
-  readonly name: string;
-}
-
-export function oldestFirst(one: ShelfMark, other: ShelfMark): number {
-  return one.atMs - other.atMs || Number(one.name > other.name) - Number(one.name < other.name);
-}
-
-export interface ShelfPage {
-  /** The last run of the page before. */
-  readonly after?: ShelfMark | undefined;
-  readonly most: number;
-  /** Leaves the small runs out, each of which has to be planned to be listed. Default false. */
-  readonly skipsSmall?: boolean;
-  /** Leaves out the small runs whose head lacks this text, which is in lower case. Default: none. */
-  readonly smallWith?: string | undefined;
 }
 
 /** The runs without an object that came through one connection of one namespace. Methods throw `BrokerUnavailable`. */
@@ -53,11 +32,13 @@ export interface ObjectlessReader {
 }
 
 export type ObjectlessWrite =
-  /** Refused if a run has the name, or if one of the last `rememberedNames` runs had it within `rememberedMs`. */
+  /** Refused if a run or a record has the name, or if one of the last `rememberedNames` runs had it within `rememberedMs`. */
   | { readonly is: 'Add'; readonly run: ObjectlessRun; readonly apart?: string | undefined }
   /** Makes a run live, whatever the store has of it. */
   | { readonly is: 'Restore'; readonly run: ObjectlessRun }
-  /** Makes a live run of a small one. Refused unless that has this state. */
+  /** Replaces the record of a worker-driven run, which refuses all claims from then on. Refused if there is none. */
+  | { readonly is: 'Adopt'; readonly run: ObjectlessRun; readonly apart?: string | undefined }
+  /** Makes a live run of a small run of 0.4.0. Refused unless that has this state. */
   | { readonly is: 'TakeOver'; readonly run: ObjectlessRun; readonly state: string }
   /** Replaces what may change of a live run. */
   | { readonly is: 'Change'; readonly run: ObjectlessRun }
@@ -99,8 +80,9 @@ export const owedAtOnce = 50;
 
 export interface ShelfLook {
   readonly revision: string;
-  /** Empty unless an operator has taken the small runs over. */
-  readonly smallRevision: string;
+  /** Whether there are records of worker-driven runs, and small runs of 0.4.0. */
+  readonly hasRecords: boolean;
+  readonly hasReleased: boolean;
   /** Some of the open requests. */
   readonly asked: readonly Asked[];
   /** The names of the oldest ended runs that are owed a Workflow. */
@@ -108,10 +90,13 @@ export interface ShelfLook {
 }
 
 /** The operator's side. Only one operator writes: each change names the revision on which it builds. */
-export interface ObjectlessStore extends ObjectlessReader, SmallRunStore {
+export interface ObjectlessStore extends ObjectlessReader {
+  readonly records: RecordStore;
+  /** Absent in a store that no release has written. */
+  readonly released?: ReleasedSmallStore;
   /** Tells the stores of two namespaces apart that have had the same name. */
   readonly namespaceUid?: string;
-  /** The live runs that are not small, the oldest first. If the store changes meanwhile, the revision is outdated. */
+  /** The live runs of the engine, the oldest first. If the store changes meanwhile, the revision is outdated. */
   load(): Promise<{ readonly revision: string; readonly runs: readonly ObjectlessRun[] }>;
   /** Makes all writes in their order, or none. Gives the indexes of the refused ones. */
   write(change: ObjectlessChange): Promise<{ readonly refused: readonly number[] } | 'Outdated'>;

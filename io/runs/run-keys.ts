@@ -25,6 +25,11 @@ export class RunKeys {
     return `${this.#prefix}arp:r:${uid}:x`;
   }
 
+  /** The record of a worker-driven run (`io/sent-canvases/redis/records.lua`). */
+  record(run48: string): string {
+    return `${this.#prefix}arp:canvas:${run48}`;
+  }
+
   registry(shard: number): string {
     return `${this.#prefix}arp:runs:${shard}`;
   }

@@ -36,7 +36,7 @@ export interface DrivenFacts {
 
 export interface RunCostsDeps {
   readonly reflectors: Pick<Reflectors, 'workflows'>;
-  readonly objectless: Pick<ObjectlessRuns, 'subscribe' | 'smallRun'>;
+  readonly objectless: Pick<ObjectlessRuns, 'subscribe' | 'sentAtMs'>;
   readonly nowMs: () => number;
   /** Whether pools have pods whose time is not wholly booked. */
   readonly hasPods: (namespace: string) => boolean;
@@ -78,8 +78,8 @@ export class RunCosts {
   lifeOf(namespace: string, run: string): { readonly startMs: number; readonly isLive: boolean } | undefined {
     const known = this.get(namespace, run);
     if (known !== undefined) return { startMs: Date.parse(known.startedAt), isLive: known.endedAtMs === undefined };
-    const small = this.#deps.objectless.smallRun(run, namespace);
-    return small && { startMs: small.begunAtMs, isLive: true };
+    const startMs = this.#deps.objectless.sentAtMs(run, namespace);
+    return startMs === undefined ? undefined : { startMs, isLive: true };
   }
 
   /** For `next`, a status that is written anyway. If it ends the run and is not settled, `CostWriter` settles it. */

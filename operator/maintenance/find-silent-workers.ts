@@ -102,16 +102,15 @@ async function examine(
   }
   // Older launchers stop reporting while they finish their tasks. The kubelet ends a stopping pod in any case.
   const taskIds = atMs === undefined && deletionTimestamp !== undefined ? [] : await broker.heldIds(uid);
-  handOverSmall(taskIds, who.namespace, objectless);
+  takeOverRuns(taskIds, who.namespace, objectless);
   const [before, clockAtMs] = [watch.shown, atMs === undefined ? undefined : sinceClockMs + atMs - sinceMs];
   watch.shown = { pod: who.pod, node: who.node, sinceMs: sinceClockMs, givenUpAtMs: clockAtMs, taskIds };
   return !isAlike(before, watch.shown);
 }
 
-/** A small run has no status that could name the worker. */
-function handOverSmall(taskIds: readonly string[], namespace: string, objectless: JobDeps['objectless']): void {
-  for (const { run48 } of taskIds.flatMap((id) => decodeTaskId(id) ?? []))
-    objectless.smallRun(run48, namespace)?.leave();
+/** A worker-driven run has no status that could name the worker. */
+function takeOverRuns(taskIds: readonly string[], namespace: string, objectless: JobDeps['objectless']): void {
+  for (const { run48 } of taskIds.flatMap((id) => decodeTaskId(id) ?? [])) objectless.takeOver(run48, namespace);
 }
 
 /** When both will have been silent for long enough. Undefined while the node responds. */

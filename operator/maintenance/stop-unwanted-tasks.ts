@@ -44,7 +44,7 @@ async function stop({ ref, broker }: OpenConnection, podUids: readonly string[],
   }
   const stopIn = async (podUid: string): Promise<void> => {
     const held = await broker.heldIds(podUid);
-    const unwanted = unwantedOf(namespace, held, deps);
+    const unwanted = await unwantedOf(namespace, held, deps);
     if (unwanted.size > 0) await broker.revoke(unwanted);
     else if (held.length > 0) await broker.takeBack(podUid);
   };
@@ -52,20 +52,23 @@ async function stop({ ref, broker }: OpenConnection, podUids: readonly string[],
 }
 
 /** Leaves out tasks of other namespaces: namespaces that share a Redis may run one another's tasks. */
-function unwantedOf(
+async function unwantedOf(
   namespace: string,
   ids: readonly string[],
   { reflectors, objectless }: JobDeps,
-): ReadonlySet<string> {
+): Promise<ReadonlySet<string>> {
   const all = [...reflectors.workflows.list(), ...objectless.list()];
   const wanted = new Set(
     all.filter(({ metadata }) => metadata.namespace !== namespace).map(({ status }) => status?.run),
   );
+  const driven = await objectless.drivenOutside(
+    namespace,
+    ids.flatMap((id) => decodeTaskId(id)?.run48 ?? []),
+  );
   return new Set(
     ids.filter((id) => {
       const run48 = decodeTaskId(id)?.run48;
-      if (run48 === undefined || wanted.has(run48)) return false;
-      return objectless.smallRun(run48) === objectless.smallRun(run48, namespace);
+      return run48 !== undefined && !wanted.has(run48) && !driven.has(run48);
     }),
   );
 }

@@ -1,8 +1,8 @@
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
 import type { Asked, ObjectlessStore } from '#io/objectless/objectless-store.ts';
-import { cancelExit, wantedExit } from '../small-runs/small-exits.ts';
-import type { SmallRuns } from '../small-runs/small-runs.ts';
+import type { RunAudit } from '../sent-canvases/run-audit.ts';
+import { cancel, promote } from '../sent-canvases/take-over.ts';
 import { askedSpec, withSpec, withWanted } from './changed-run.ts';
 import type { LiveShelf } from './live-shelf.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
@@ -11,8 +11,8 @@ interface Place extends Pick<ObjectlessOptions, 'client' | 'reflectors'> {
   readonly namespace: string;
   readonly shelf: LiveShelf;
   readonly store: ObjectlessStore;
-  /** Undefined while the small runs are being read. */
-  readonly small: SmallRuns | undefined;
+  /** Undefined if the connection has no runs outside the engine. */
+  readonly audit: RunAudit | undefined;
 }
 
 /** Does what users have asked of runs. Of several requests for one run, only the first is answered in one call. */
@@ -23,10 +23,12 @@ export async function answerRequests(asked: readonly Asked[], place: Place): Pro
 }
 
 async function answer({ name, request }: Asked, place: Place): Promise<void> {
-  const { shelf, store } = place;
+  const { shelf, store, audit } = place;
   const wasLive = shelf.runs.has(name);
+  // The run takes the change along to the engine, and the next look answers the request.
+  const change = { Cancel: cancel, Workflow: promote, Retry: undefined }[request];
+  if (!wasLive && (await audit?.takeOver(name, change)) === true) return;
   const ended = wasLive ? undefined : await store.read(name);
-  if (ended?.objectless.isSmall === true) return askSmall({ name, request }, place);
   if (!wasLive && ended === undefined) await passToWorkflow({ name, request }, place);
   let isDone = true;
   const changing = shelf.change(name, (live) => {
@@ -40,13 +42,6 @@ async function answer({ name, request }: Asked, place: Place): Promise<void> {
     return patch && { is, run: withSpec(run, patch) };
   });
   await Promise.all([changing, shelf.change(name, () => (isDone ? { is: 'Answer', name, request } : undefined))]);
-}
-
-/** A small run takes the change along to the engine. The request stays until the run is there, or has ended. */
-async function askSmall({ name, request }: Asked, { small, shelf }: Place): Promise<void> {
-  const run = small?.roll.byName.get(name);
-  if (request === 'Retry') await shelf.change(name, () => ({ is: 'Answer', name, request }));
-  else if (run !== undefined) small?.leave(run, request === 'Cancel' ? cancelExit : wantedExit);
 }
 
 /** The run has got its Workflow since it was asked. */

@@ -1,6 +1,6 @@
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import type { ObjectlessRequest } from '#io/objectless/objectless-store.ts';
+import type { ObjectlessRequest } from '#io/objectless/run-queries.ts';
 import { isLive, settingsOf } from '../controllers/workflow/workflow-settings.ts';
 
 /** As for an object, each change raises `resourceVersion`, and a change of the spec raises `generation`. */

@@ -2,32 +2,31 @@ import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
-import { canvasDefaults } from '#core/resources/queue-canvases.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { droppedAtOnce, type ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { ConnectionRef, OpenConnection } from '../connections/connection-state.ts';
 import { isLive, ttlMsOf } from '../controllers/workflow/workflow-settings.ts';
 import { queuesOf } from '../observed/routed-queue.ts';
-import { SmallConnection, type SmallConnectionOptions } from '../small-runs/small-connection.ts';
+import { CanvasStarter } from '../sent-canvases/canvas-starter.ts';
+import { RunAudit, type AuditOptions } from '../sent-canvases/run-audit.ts';
 import { Allowance } from './allowance.ts';
 import { answerRequests } from './answer-requests.ts';
 import { withWanted } from './changed-run.ts';
 import { HandOvers } from './hand-overs.ts';
 import { LiveShelf } from './live-shelf.ts';
+import { maxFinishedOf } from './object-places.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { newObjectlessUid, tagOf } from './objectless-uid.ts';
 import { RunSearch } from './run-search.ts';
 import { WorkflowGrants } from './workflow-grants.ts';
 
 const lookEveryMs = 500;
-/** Two operators that both lead take the small runs from each other, and must not do so without a pause. */
-const reopenMs = 100;
 const looksBetweenTrims = 4;
 const looksBetweenSweeps = 120;
 
-export interface ConnectionListener extends Pick<SmallConnectionOptions, 'smallMemory' | 'hasRoom' | 'onFewer'> {
+export interface ConnectionListener extends Pick<AuditOptions, 'hasCapacity'> {
   readonly onChange: (change: Change<ObjectlessRun>) => void;
-  /** Called when the live runs were read for the first time, and whenever the small ones were or a search has ended. */
+  /** Called when the live runs were read for the first time, when the audit has begun, and when a search has ended. */
   readonly onLoaded: () => void;
 }
 
@@ -38,7 +37,6 @@ export class ConnectionRuns {
   readonly shelf: LiveShelf;
   readonly handOvers: HandOvers;
   readonly search: RunSearch;
-  readonly small: SmallConnection;
   readonly #options: ObjectlessOptions;
   readonly #listener: ConnectionListener;
   readonly #grants: WorkflowGrants;
@@ -47,8 +45,10 @@ export class ConnectionRuns {
   #connection: OpenConnection | undefined;
   #namespaceUid: string | undefined;
   #isLoaded = false;
-  /** Whether the store has never had small runs. */
-  #lacksSmall = false;
+  #driven: { readonly audit: RunAudit; readonly starter: CanvasStarter } | undefined;
+  #hasRecords = false;
+  #hasReleased = false;
+  #hasLooked = false;
   #looks = 0;
   #isWoken = false;
   #isLooking = false;
@@ -65,28 +65,28 @@ export class ConnectionRuns {
       this.handOvers.note(change.key.slice(ref.namespace.length + 1));
       listener.onChange(change);
     };
-    this.shelf = new LiveShelf({
-      ...options,
-      newRevision: () => this.newUid(),
-      onChange,
-      onAbandon: () => this.small.discard(),
-    });
-    this.handOvers = new HandOvers(this.shelf, options, () =>
-      [...(this.small.runs?.roll.tallies.values() ?? [])].some(({ live }) => live > 0),
-    );
+    this.shelf = new LiveShelf({ ...options, newRevision: () => this.newUid(), onChange });
+    this.handOvers = new HandOvers(this.shelf, options, () => this.#hasReleased || (this.audit?.counts.live ?? 0) > 0);
     this.search = new RunSearch(this.shelf, options.timers, listener.onLoaded);
     this.#grants = new WorkflowGrants(ref, options, this);
-    const own = { shelf: this.shelf, newRevision: () => this.newUid(), onClosed: () => this.#lookLater(reopenMs) };
-    this.small = new SmallConnection({ ...options, ...listener, ...own });
   }
 
   get isLoaded(): boolean {
     return this.#isLoaded;
   }
 
-  /** Whether the small runs are known too. */
+  /** Whether canvases may be taken. */
   get isWhole(): boolean {
-    return this.#isLoaded && (this.small.runs !== undefined || (this.#lacksSmall && !this.#takesCanvases()));
+    return this.#isLoaded && (this.#driven !== undefined || !this.#takesCanvases());
+  }
+
+  /** Undefined until the engine of the connection is open, and if that has no canvases. */
+  get audit(): RunAudit | undefined {
+    return this.#driven?.audit;
+  }
+
+  get starter(): CanvasStarter | undefined {
+    return this.#driven?.starter;
   }
 
   newUid(): string {
@@ -98,8 +98,7 @@ export class ConnectionRuns {
     if (connection === this.#connection) return;
     this.#connection = connection;
     this.shelf.store = undefined;
-    this.small.close();
-    this.#forgetUnusedSmall();
+    this.#closeAudit();
     this.wake();
   }
 
@@ -124,7 +123,7 @@ export class ConnectionRuns {
     this.#isClosed = true;
     this.#stop();
     this.handOvers.close();
-    this.small.abandon();
+    this.#closeAudit();
     this.shelf.store = undefined;
   }
 
@@ -134,7 +133,7 @@ export class ConnectionRuns {
     [this.#isLooking, this.#isWoken] = [true, false];
     this.#stop();
     try {
-      this.#grants.look(this.small.runs);
+      this.#grants.look(this.audit);
       this.handOvers.goOn();
       const store = this.shelf.store ?? (await this.#open());
       if (store !== undefined) await this.#attend(store);
@@ -143,7 +142,6 @@ export class ConnectionRuns {
       const message = 'could not look after the runs without an object; trying again';
       if (!this.#isFailing) log.warn({ ...this.ref, error: errorText(error) }, message);
       this.#isFailing = true;
-      this.#forgetUnusedSmall();
     }
     this.#isLooking = false;
     this.#lookLater(this.#wasWoken() && !this.#isFailing ? 0 : lookEveryMs);
@@ -163,12 +161,9 @@ export class ConnectionRuns {
   #isUsed(): boolean {
     const queues = queuesOf(this.#options.reflectors, this.ref);
     if (queues.length === 0 && this.#isFailing && this.#isLoaded && this.shelf.runs.size === 0) return false;
-    return !this.#isLoaded || this.shelf.revision !== '' || !this.#lacksSmall || this.#takesCanvases();
-  }
-
-  /** Without a TaskQueue the connection is not opened again, so nobody would write its small runs back. */
-  #forgetUnusedSmall(): void {
-    if (queuesOf(this.#options.reflectors, this.ref).length === 0) this.small.abandon();
+    return (
+      !this.#hasLooked || this.shelf.revision !== '' || this.#hasRecords || this.#hasReleased || this.#takesCanvases()
+    );
   }
 
   #takesCanvases(): boolean {
@@ -180,10 +175,7 @@ export class ConnectionRuns {
     const store = connection && (await this.#options.storeOn(connection));
     if (store === undefined) return undefined;
     // A new namespace of the same name does not inherit the runs of the old one.
-    if (store.namespaceUid !== this.#namespaceUid) {
-      this.small.abandon();
-      await this.shelf.abandon();
-    }
+    if (store.namespaceUid !== this.#namespaceUid) await this.shelf.abandon();
     this.#namespaceUid = store.namespaceUid;
     if (connection !== this.#connection || this.#isClosed) return undefined;
     this.shelf.store = store;
@@ -198,17 +190,51 @@ export class ConnectionRuns {
       this.#listener.onLoaded();
     }
     if (!this.#isUsed()) return;
-    const judge = this.small.runs?.look();
-    const { revision, smallRevision, asked, owed } = await store.look();
-    judge?.(smallRevision);
+    const { revision, hasRecords, hasReleased, asked, owed } = await store.look();
     if (revision !== shelf.revision) await shelf.agree();
-    const isWritten = shelf.revision !== '' || smallRevision !== '';
-    // A full Redis refuses to have its small runs taken over until it has been trimmed.
-    if (isWritten) await this.#tidy(store);
-    await this.#openSmall(store, smallRevision);
-    if (!isWritten) return;
-    await answerRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store, small: this.small.runs });
-    await this.#grants.payEnded(owed, store);
+    if (shelf.revision !== '') await this.#tidy(store);
+    [this.#hasRecords, this.#hasReleased, this.#hasLooked] = [hasRecords, hasReleased, true];
+    if (!(await this.#runAudit(store))) return;
+    const { audit } = this;
+    await answerRequests(asked, { ...this.#options, namespace: ref.namespace, shelf, store, audit });
+    await this.#grants.payEnded(owed, store, audit);
+  }
+
+  /** Returns false while runs outside the engine may exist, and the audit cannot begin yet. */
+  async #runAudit(store: ObjectlessStore): Promise<boolean> {
+    if (!this.#hasRecords && !this.#hasReleased && !this.#takesCanvases()) return true;
+    const audit = await this.#openAudit(store);
+    if (audit === undefined) return false;
+    if (this.#hasRecords || audit.counts.live > 0) await audit.scan();
+    if (this.#hasReleased) await audit.released?.scan();
+    return true;
+  }
+
+  /** Undefined while the engine opens. */
+  async #openAudit(store: ObjectlessStore): Promise<RunAudit | undefined> {
+    const [connection, { engines, isLeading }] = [this.#connection, this.#options];
+    const found = connection && store === this.shelf.store && isLeading() ? engines.get(connection) : undefined;
+    if (connection === undefined || found === undefined || 'waiting' in found) return undefined;
+    if (this.#driven?.audit.scope.engine === found.engine) return this.#driven.audit;
+    this.#closeAudit();
+    const audit = new RunAudit({ ...this.#options, ...this.#listener, ...found, connection, store, shelf: this.shelf });
+    // No canvas may be taken before it is known which runs are owed a Workflow.
+    await audit.scan().catch((error: unknown) => {
+      audit.close();
+      throw error;
+    });
+    if (store !== this.shelf.store) {
+      audit.close();
+      return undefined;
+    }
+    this.#driven = { audit, starter: new CanvasStarter(audit) };
+    this.#listener.onLoaded();
+    return audit;
+  }
+
+  #closeAudit(): void {
+    this.#driven?.audit.close();
+    this.#driven = undefined;
   }
 
   async #tidy(store: ObjectlessStore): Promise<void> {
@@ -217,22 +243,9 @@ export class ConnectionRuns {
     if (this.#looks % looksBetweenSweeps === 1) await this.#sweepApart(store);
   }
 
-  async #openSmall(store: ObjectlessStore, revision: string): Promise<void> {
-    const { small } = this;
-    this.#lacksSmall = revision === '' && !small.remembersAny && small.runs === undefined;
-    if (this.isWhole || this.#connection === undefined || store !== this.shelf.store) return;
-    await small.open(this.#connection, store, () => store === this.shelf.store);
-    if (small.runs === undefined) return;
-    this.#lacksSmall = false;
-    this.#listener.onLoaded();
-  }
-
   async #trim(store: ObjectlessStore): Promise<void> {
     const { reflectors, nowMs } = this.#options;
-    const wishes = queuesOf(reflectors, this.ref).flatMap(({ spec: { canvases } }) =>
-      canvases === undefined ? [] : [canvases.maxFinished ?? canvasDefaults.maxFinished],
-    );
-    const succeeded = wishes.length === 0 ? canvasDefaults.maxFinished : wishes.reduce((sum, each) => sum + each);
+    const succeeded = maxFinishedOf(queuesOf(reflectors, this.ref));
     const bounds = { nowMs: nowMs(), succeeded, failed: limits.failedObjectless, bytes: limits.objectlessBytes };
     while ((await store.trim(bounds)) === droppedAtOnce && !this.#isClosed);
   }

@@ -24,7 +24,6 @@ export interface LiveShelfOptions {
   readonly newRevision: () => string;
   readonly isLeading: () => boolean;
   readonly onChange: (change: Change<ObjectlessRun>) => void;
-  readonly onAbandon?: () => void;
 }
 
 /**
@@ -69,7 +68,6 @@ export class LiveShelf {
 
   /** Gives up all runs in memory, whether or not Redis can be told. */
   async abandon(): Promise<void> {
-    this.#options.onAbandon?.();
     const names = [...this.#runs.keys()];
     await Promise.allSettled(names.map((name) => this.change(name, () => ({ is: 'Remove', name }))));
     for (const name of names) this.#install(name, undefined);
@@ -166,7 +164,7 @@ export class LiveShelf {
 
 /** Only the store knows whether it takes these. */
 function mayBeRefused({ is }: ObjectlessWrite): boolean {
-  return is === 'Add' || is === 'TakeOver';
+  return is === 'Add' || is === 'Adopt' || is === 'TakeOver';
 }
 
 function liveAfter(write: Exclude<ObjectlessWrite, { is: 'Answer' }>): ObjectlessRun | undefined {

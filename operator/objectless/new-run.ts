@@ -1,11 +1,11 @@
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
-import type { Canvas } from '#core/canvas/element.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueueSpec } from '#core/resources/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { KubeObject } from '#io/kube/object.ts';
+import type { SmallCanvas } from '../controllers/canvas/read-canvas.ts';
 
 export interface NewRun {
   /** The Workflow that the run would have. */
@@ -19,10 +19,9 @@ export interface NewRun {
   readonly bytes?: number;
   /** Whether it was promised a Workflow for which its queue has no place now. Default false. */
   readonly isOwed?: boolean;
-  /** The canvas, if it may be a small run. */
-  readonly small?: Canvas | undefined;
+  readonly small?: SmallCanvas | undefined;
   /** Whether the engine has no room for it. Default false. */
-  readonly mustBeSmall?: boolean;
+  readonly isEngineFull?: boolean;
 }
 
 export function newRunOf(

@@ -21,3 +21,11 @@ export function freePlaces({ spec: { canvases = {} } }: TaskQueue, { live, runni
   if (maxRunning !== undefined) return Math.min(maxRunning - running, limits.runningCanvases - live);
   return (workflowAfter === undefined ? canvasDefaults.maxRunning : canvasDefaults.maxRunningObjectless) - live;
 }
+
+/** How many succeeded runs without an object a connection with these TaskQueues keeps. */
+export function maxFinishedOf(queues: readonly TaskQueue[]): number {
+  const bounds = queues.flatMap(({ spec: { canvases } }) =>
+    canvases === undefined ? [] : [canvases.maxFinished ?? canvasDefaults.maxFinished],
+  );
+  return bounds.length === 0 ? canvasDefaults.maxFinished : bounds.reduce((sum, each) => sum + each);
+}

@@ -14,7 +14,7 @@ export interface ObjectlessOptions extends HandOverDeps {
   readonly connections: Pick<ConnectionRegistry, 'get' | 'subscribe'>;
   readonly engines: Pick<EngineRegistry, 'engines' | 'get' | 'onOpen'>;
   readonly history: Pick<RunHistory, 'addAll'>;
-  readonly config: Pick<Config, 'memoryBytes' | 'showResults'>;
+  readonly config: Pick<Config, 'memoryBytes' | 'showResults' | 'historyUrl'>;
   readonly log: Log;
   /** Milliseconds since 1970. */
   readonly nowMs: () => number;

@@ -1,3 +1,5 @@
+import { limits } from '#core/base/limits.ts';
+import { run48Of } from '#core/base/task-id.ts';
 import { isObjectless, objectlessOriginOf, type ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { runUidOf } from '#core/resources/run-uid.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -6,9 +8,8 @@ import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
+import type { RecordStore } from '#io/sent-canvases/record-store.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
-import { emptyTally, SmallMemory, type QueueTally } from '../small-runs/small-tallies.ts';
-import type { SmallRun } from '../small-runs/small-run.ts';
 import { withSpec, withStatus } from './changed-run.ts';
 import { ConnectionRuns } from './connection-runs.ts';
 import { newRunOf, type NewRun } from './new-run.ts';
@@ -16,7 +17,7 @@ import type { ObjectlessOptions } from './objectless-options.ts';
 import { tagIn, tagOf } from './objectless-uid.ts';
 
 /** Each connection may hand so many runs to the engine. For more, all share a quarter of the operator's memory. */
-const engineRoom = { runs: 1_000, bytesOfRun: 32 * 1024 };
+const engineBounds = { runs: 1_000, bytesOfRun: 32 * 1024 };
 
 /**
  * The live runs without an object, of all connections, for one term as leader. Controllers treat them as Workflows: they
@@ -30,27 +31,23 @@ export class ObjectlessRuns {
   readonly #places = new Map<string, ConnectionRuns>();
   readonly #listeners = new Set<(change: Change<ObjectlessRun>) => void>();
   readonly #loadListeners = new Set<(ref: ConnectionRef) => void>();
-  readonly #fewerListeners = new Set<(queueKey: string, isCrowdingNews: boolean) => void>();
-  readonly #smallMemory: SmallMemory;
   readonly #stops: readonly (() => void)[];
 
   constructor(options: ObjectlessOptions) {
     this.#options = options;
-    this.#smallMemory = new SmallMemory(options.config.memoryBytes);
     options.engines.onOpen(({ ref }) => this.#connections.get(connectionKeyOf(ref))?.wake());
-    const reroute = ({ key, object, previous }: Change<KubeObject>): void => {
-      if (object?.metadata.generation === previous?.metadata.generation) return;
-      for (const { small } of this.#in(nameOf(key).namespace)) small.reroute();
+    const reroute = ({ key }: Change<KubeObject>): void => {
+      for (const { starter } of this.#in(nameOf(key).namespace)) starter?.reroute();
     };
     this.#stops = [
       options.reflectors.taskQueues.subscribe(reroute),
       options.reflectors.workerPools.subscribe(reroute),
       options.connections.subscribe((ref) => this.#connect(ref)),
       options.reflectors.taskQueues.subscribe(({ object, previous }) => {
-        if (object === undefined || object.metadata.generation === previous?.metadata.generation) return;
-        this.#connections
-          .get(connectionKeyOf({ namespace: object.metadata.namespace, name: object.spec.connection }))
-          ?.wake();
+        const queue = object ?? previous;
+        if (queue === undefined || object?.metadata.generation === previous?.metadata.generation) return;
+        const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
+        this.#connections.get(connectionKeyOf(ref))?.wake();
       }),
       options.reflectors.workflows.subscribe(({ key }) => this.#places.get(key)?.handOvers.note(nameOf(key).name)),
     ];
@@ -70,56 +67,52 @@ export class ObjectlessRuns {
     return this.#places.size;
   }
 
-  /** Whether a live run has this key, small or not. */
+  /** Whether the engine has a live run with this key. */
   has(key: string): boolean {
-    const { namespace, name } = nameOf(key);
-    return this.#places.has(key) || this.#in(namespace).some(({ small }) => small.runs?.has(name) === true);
+    return this.#places.has(key);
   }
 
   /** Whether a run that came in this queue has the name, live or ended. Rejects when the store fails. */
   async knows({ metadata: { namespace }, spec }: TaskQueue, name: string): Promise<boolean> {
     const { store } = this.#connect({ namespace, name: spec.connection }).shelf;
     if (store === undefined) throw new Error(`connection ${spec.connection} is not open`);
-    return (await store.read(name)) !== undefined;
+    const [[record], run] = await Promise.all([store.records.read([name]), store.read(name)]);
+    return (record ?? run) !== undefined;
   }
 
-  /** The live small runs whose canvases came in this queue. No other method but `has` knows small runs. */
-  smallIn({ metadata: { namespace, name }, spec }: TaskQueue): Readonly<QueueTally> {
-    const place = this.#connections.get(connectionKeyOf({ namespace, name: spec.connection }));
-    return place?.small.runs?.roll.tallies.get(name) ?? emptyTally(name);
+  /** Undefined while the connection is not open. */
+  recordsOf(ref: ConnectionRef): RecordStore | undefined {
+    return this.#connections.get(connectionKeyOf(ref))?.shelf.store?.records;
+  }
+
+  /** Whether a live run that came in this queue, and that the engine does not have, is owed a Workflow. */
+  owesRecords({ metadata: { namespace, name }, spec }: TaskQueue): boolean {
+    return this.#connections.get(connectionKeyOf({ namespace, name: spec.connection }))?.audit?.owes(name) === true;
   }
 
   smallCounts(): readonly SmallRunCounts[] {
-    return [...this.#connections.values()].flatMap(({ ref: { namespace }, small }) =>
-      [...(small.runs?.roll.tallies.values() ?? [])].flatMap((tally) =>
-        tally.live > 0 ? [{ ...tally, namespace }] : [],
-      ),
+    return [...this.#connections.values()].flatMap(({ ref: { namespace }, audit }) =>
+      audit === undefined || audit.counts.live === 0
+        ? []
+        : [{ ...audit.counts, inFlight: audit.counts.live, namespace }],
     );
   }
 
-  /** The live small run whose tasks have these 48 bits in their ids. Default: of any namespace. */
-  smallRun(run48: string, namespace?: string): SmallRun | undefined {
-    const places = namespace === undefined ? [...this.#connections.values()] : this.#in(namespace);
-    return places
-      .map(({ small }) => small.runs?.find(run48))
-      .find((run) => run !== undefined && run.stage !== 'Passed');
+  /** When a live worker-driven run was sent, if it has lasted for long enough to be inspected. */
+  sentAtMs(run48: string, namespace: string): number | undefined {
+    return this.#in(namespace).flatMap(({ audit }) => audit?.inspector.watchOf(run48)?.sentAtMs ?? [])[0];
   }
 
-  /** Also finds one that the engine has been given, and has not begun yet. */
-  smallOrPassed(run48: string, namespace: string): SmallRun | undefined {
-    return this.#in(namespace).flatMap(({ small }) => small.runs?.find(run48) ?? [])[0];
+  /** Hands the run with these 48 bits to the engine in the background, if it is worker-driven. */
+  takeOver(run48: string, namespace: string): void {
+    for (const { audit } of this.#in(namespace)) audit?.takeOverRunOf(run48);
   }
 
-  /** Whether a small run has this key, and does not only wait for its time. */
-  runsSmall(key: string): boolean {
-    const { namespace, name } = nameOf(key);
-    return this.#in(namespace).some(({ small }) => small.runs?.roll.isRunning(name) === true);
-  }
-
-  /** Tells the key of a TaskQueue when one of its small runs has stopped running, or `isCrowded` has changed. */
-  onFewerSmall(listener: (queueKey: string, isCrowdingNews: boolean) => void): () => void {
-    this.#fewerListeners.add(listener);
-    return () => this.#fewerListeners.delete(listener);
+  /** Those of these 48 bits that belong to a worker-driven run of another namespace. Rejects when a store fails. */
+  async drivenOutside(namespace: string, run48s: readonly string[]): Promise<ReadonlySet<string>> {
+    const others = [...this.#connections.values()].filter(({ ref }) => ref.namespace !== namespace);
+    const found = await Promise.all(others.flatMap(({ audit }) => audit?.scope.store.records.read(run48s) ?? []));
+    return new Set(found.flat().flatMap((record) => (record === undefined ? [] : run48Of(record.uid))));
   }
 
   list(): ObjectlessRun[] {
@@ -132,7 +125,7 @@ export class ObjectlessRuns {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Whether the live runs of a connection are known, also the small ones. */
+  /** Whether the live runs of a connection are known, and canvases may be taken. */
   isLoaded(ref: ConnectionRef): boolean {
     return this.#connect(ref).isWhole;
   }
@@ -142,17 +135,21 @@ export class ObjectlessRuns {
     return () => this.#loadListeners.delete(listener);
   }
 
-  /** Stores the run of a canvas, unless one with its name was stored before. False if it `mustBeSmall` and cannot. Rejects when the store fails. */
-  async add({ spec }: TaskQueue, added: NewRun): Promise<boolean> {
-    const { wanted, apart, small, mustBeSmall } = added;
+  /**
+   * Stores the run of a canvas, unless one with its name was stored before. False if it needs the engine, and that is full.
+   * Rejects when the store fails.
+   */
+  async add(queue: TaskQueue, added: NewRun): Promise<boolean> {
+    const { wanted, apart, small, isEngineFull = false } = added;
     const { namespace = '', name } = wanted.metadata;
-    const place = this.#connect({ namespace, name: spec.connection });
-    const run = newRunOf(added, spec, { uid: place.newUid(), nowMs: this.#options.nowMs() });
-    const admitted =
-      small === undefined || run.objectless.isWanted === true ? undefined : place.small.admit(run, small, apart);
-    if (admitted === undefined && mustBeSmall === true) return false;
-    await (admitted ?? place.shelf.change(name, () => ({ is: 'Add', run, apart })));
-    return true;
+    const place = this.#connect({ namespace, name: queue.spec.connection });
+    const run = newRunOf(added, queue.spec, { uid: place.newUid(), nowMs: this.#options.nowMs() });
+    const addToEngine = (): Promise<boolean> => place.shelf.change(name, () => ({ is: 'Add', run, apart }));
+    const canvas =
+      small && run.objectless.isWanted !== true ? { queue, run, small, isEngineFull, addToEngine } : undefined;
+    if (canvas !== undefined && (await place.starter?.start(canvas)) === true) return true;
+    if (!isEngineFull) await addToEngine();
+    return !isEngineFull;
   }
 
   /** Like `patchStatus` for an object: throws `Conflict` if the run has changed since it was read. */
@@ -189,7 +186,7 @@ export class ObjectlessRuns {
   async without(uids: readonly string[], kind: 'Live' | 'Any'): Promise<ReadonlySet<string>> {
     const unknown = new Set<string>();
     for (const [tag, tagged] of Map.groupBy(uids, tagIn)) {
-      const kept = tag === undefined ? new Set<string>() : await this.#keptUnder(tag, kind);
+      const kept = tag === undefined ? new Set<string>() : await this.#keptUnder(tag, tagged, kind);
       for (const uid of tagged) if (kept?.has(uid) === false) unknown.add(uid);
     }
     return unknown;
@@ -200,7 +197,6 @@ export class ObjectlessRuns {
     for (const each of this.#connections.values()) each.close();
     this.#listeners.clear();
     this.#loadListeners.clear();
-    this.#fewerListeners.clear();
   }
 
   #in(namespace: string): readonly ConnectionRuns[] {
@@ -208,8 +204,12 @@ export class ObjectlessRuns {
   }
 
   /** Undefined if that is not known. */
-  async #keptUnder(tag: string, kind: 'Live' | 'Any'): Promise<Pick<ReadonlySet<string>, 'has'> | undefined> {
-    const { shelf, small } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
+  async #keptUnder(
+    tag: string,
+    uids: readonly string[],
+    kind: 'Live' | 'Any',
+  ): Promise<ReadonlySet<string> | undefined> {
+    const { shelf } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
     const liveUids = (): string[] => [...(shelf?.runs.values() ?? [])].map(({ metadata }) => metadata.uid);
     const store = shelf?.store;
     if (shelf === undefined || store === undefined) {
@@ -219,12 +219,11 @@ export class ObjectlessRuns {
       return isNamed ? undefined : new Set(liveUids());
     }
     try {
+      // In this order, because the engine may take a run over meanwhile.
+      const recorded = (await store.records.read(uids.map(run48Of))).flatMap((record) => record?.uid ?? []);
+      const needsStored = kind === 'Any' || (await store.look()).hasReleased;
       await shelf.agree();
-      const runs = kind === 'Any' ? undefined : small?.runs;
-      const stored = runs === undefined ? await store.uids() : [];
-      const known = new Set([...liveUids(), ...stored]);
-      // A loop that has stopped knows no runs any more.
-      return { has: (uid) => known.has(uid) || (runs !== undefined && (runs.isClosed || runs.isLive(uid))) };
+      return new Set([...recorded, ...liveUids(), ...(needsStored ? await store.uids() : [])]);
     } catch {
       // A store that fails must not keep the runs of other namespaces from being swept.
       return undefined;
@@ -261,12 +260,10 @@ export class ObjectlessRuns {
         onLoaded: () => {
           for (const listener of this.#loadListeners) listener(ref);
         },
-        onFewer: (queue, isCrowdingNews = false) =>
-          this.#fewerListeners.forEach((listener) => listener(`${ref.namespace}/${queue}`, isCrowdingNews)),
-        smallMemory: this.#smallMemory,
-        hasRoom: (more) =>
-          place.shelf.runs.size + more <= engineRoom.runs ||
-          (this.size + more) * engineRoom.bytesOfRun <= this.#options.config.memoryBytes / 4,
+        hasCapacity: (more) =>
+          place.shelf.runs.size + more <= engineBounds.runs ||
+          (place.shelf.runs.size + more <= limits.runningCanvases &&
+            (this.size + more) * engineBounds.bytesOfRun <= this.#options.config.memoryBytes / 4),
       });
     if (!this.#connections.has(connectionKeyOf(ref)))
       this.#byNamespace.set(ref.namespace, [...this.#in(ref.namespace), place]);

@@ -1,8 +1,6 @@
 import { createHash } from 'node:crypto';
+import { objectlessUidMark as mark } from '#io/sent-canvases/run-names.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
-
-/** The third group of the UID. The UIDs of objects are UUIDs of version 4, and these are of version 8. */
-const mark = '8a7e';
 
 /** The last eight digits of the UIDs of all runs that a connection keeps. Namespaces may share a Redis, and its sweeps. */
 export function tagOf(ref: ConnectionRef): string {

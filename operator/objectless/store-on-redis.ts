@@ -7,9 +7,9 @@ import { readNamespaceUid } from '../observed/namespace-uids.ts';
 /** The store of a connection's runs without an object. Who may not read namespaces uses the name in place of the UID. */
 export async function storeOnRedis(
   kube: KubeClient,
-  { ref, results, settings, broker }: OpenConnection,
+  { ref, results, settings, brokerClient }: OpenConnection,
 ): Promise<ObjectlessStore> {
   const namespaceUid = (await readNamespaceUid(kube, ref.namespace)) || ref.namespace;
   const place = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
-  return new RedisObjectlessStore({ ...place, addressOf: broker.addressOf });
+  return new RedisObjectlessStore({ ...place, rules: { client: brokerClient, prefix: settings.keyPrefix } });
 }

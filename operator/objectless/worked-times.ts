@@ -23,8 +23,8 @@ export class WorkedTimes {
   #lookedAtMs = -Infinity;
   #pruneFrom = fewRuns;
 
-  /** Returns those of the runs that have worked for long enough. Others keep their times while `isKnown` says so. */
-  look<T extends Timed>(runs: readonly T[], isKnown: (uid: string) => boolean, nowMs: number): T[] {
+  /** Returns those of the runs that have worked for long enough. */
+  look<T extends Timed>(runs: readonly T[], nowMs: number): T[] {
     const before = this.#lookedAtMs;
     this.#lookedAtMs = nowMs;
     const long = runs.filter(({ run: { metadata, objectless }, slots }) => {
@@ -34,12 +34,12 @@ export class WorkedTimes {
       if (isRunning) this.#worked.set(metadata.uid, { ms, runningAtMs: nowMs });
       return ms > 0 && ms >= (objectless.workflowAfterMs ?? 0);
     });
-    if (this.#worked.size >= this.#pruneFrom) this.#prune(new Set(runs.map(({ run }) => run.metadata.uid)), isKnown);
+    if (this.#worked.size >= this.#pruneFrom) this.#prune(new Set(runs.map(({ run }) => run.metadata.uid)));
     return long;
   }
 
-  #prune(seen: ReadonlySet<string>, isKnown: (uid: string) => boolean): void {
-    for (const uid of this.#worked.keys()) if (!seen.has(uid) && !isKnown(uid)) this.#worked.delete(uid);
+  #prune(seen: ReadonlySet<string>): void {
+    for (const uid of this.#worked.keys()) if (!seen.has(uid)) this.#worked.delete(uid);
     this.#pruneFrom = Math.max(fewRuns, this.#worked.size * 2);
   }
 }

@@ -5,18 +5,14 @@ import type { ConnectionRef } from '../connections/connection-state.ts';
 import { sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import { queuesOf } from '../observed/routed-queue.ts';
-import { wantedExit } from '../small-runs/small-exits.ts';
-import type { SmallRun } from '../small-runs/small-run.ts';
-import type { SmallRuns } from '../small-runs/small-runs.ts';
+import type { RunAudit } from '../sent-canvases/run-audit.ts';
+import { promote } from '../sent-canvases/take-over.ts';
 import { Allowance } from './allowance.ts';
-import { withWanted } from './changed-run.ts';
 import type { HandOvers } from './hand-overs.ts';
 import type { LiveShelf } from './live-shelf.ts';
 import { freePlaces, isRunning } from './object-places.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { WorkedTimes } from './worked-times.ts';
-
-const wanted = (run: ObjectlessRun): ObjectlessRun => withWanted(run, true);
 
 /** Says whether a queue has a place for a Workflow, and takes so many. */
 type HasPlace = (queue: string, taken: number) => boolean;
@@ -25,7 +21,7 @@ type HasPlace = (queue: string, taken: number) => boolean;
 interface Candidate {
   /** The TaskQueue in which its canvas came. */
   readonly queue: string;
-  readonly want: () => void;
+  readonly want: () => unknown;
 }
 
 /** Decides which runs of a connection get a Workflow that nobody has asked for: those that are owed one, and long ones. */
@@ -36,8 +32,8 @@ export class WorkflowGrants {
   readonly #handOvers: HandOvers;
   readonly #worked = new WorkedTimes();
   readonly #allowance = new Allowance();
-  /** Small runs that are on their way to a Workflow. */
-  readonly #leaving = new Set<SmallRun>();
+  /** The worker-driven runs that are on their way to a Workflow, each with its TaskQueue. */
+  readonly #leaving = new Map<string, string>();
 
   constructor(
     ref: ConnectionRef,
@@ -51,30 +47,30 @@ export class WorkflowGrants {
    * Without a TaskQueue the next leader would not open the connection, so then every run gets its Workflow. If the API
    * server answers that the namespace is going, the runs end.
    */
-  look(small: SmallRuns | undefined): void {
+  look(audit: RunAudit | undefined): void {
     const { reflectors } = this.#options;
-    for (const run of this.#leaving) if (run.stage !== 'Live') this.#leaving.delete(run);
     const unwanted = [...this.#shelf.runs.values()].filter(({ objectless }) => objectless.isWanted !== true);
     const isLeft = unwanted.length > 0 && queuesOf(reflectors, this.#ref).length === 0;
     const goingOn = unwanted.filter(({ status }) => status?.finishedAt === undefined);
-    const long = this.#long(goingOn, small);
+    const long = this.#long(goingOn, audit);
     if (this.#handOvers.areRefused) return;
     const hasPlace = this.#places();
     this.#allow(isLeft ? unwanted.map((run) => this.#onShelf(run)) : long, hasPlace);
     for (const run of goingOn)
       if (run.objectless.isOwed === true && hasPlace(queueOf(run), 1)) this.#onShelf(run).want();
-    if (small !== undefined) this.#payOwed(small, hasPlace);
+    if (audit !== undefined) this.#payOwed(audit, hasPlace);
   }
 
   /** Gives Workflows to runs that have ended without the one that they were promised. They need no place. */
-  async payEnded(names: readonly string[], store: ObjectlessStore): Promise<void> {
+  async payEnded(names: readonly string[], store: ObjectlessStore, audit: RunAudit | undefined): Promise<void> {
     const room = this.#handOvers.areRefused ? 0 : owedAtOnce - this.#handOvers.size;
     const pay = async (name: string): Promise<void> => {
+      if ((await audit?.takeOver(name, promote)) === true) return;
       const ended = await store.read(name);
       // A version that knows no owed runs may have dropped this one.
       if (ended === undefined) await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
       if (ended === undefined || isLive(ended)) return;
-      const run = wanted({ ...ended, objectless: { ...ended.objectless, toldRev: ended.status?.rev } });
+      const run = promote({ ...ended, objectless: { ...ended.objectless, toldRev: ended.status?.rev } });
       await this.#shelf.change(name, (live) => (live ? undefined : { is: 'Restore', run }));
     };
     await Promise.all(names.slice(0, Math.max(0, room)).map(pay));
@@ -88,48 +84,36 @@ export class WorkflowGrants {
     }
   }
 
-  #long(runs: readonly ObjectlessRun[], small: SmallRuns | undefined): readonly Candidate[] {
-    const sending = [...(small?.roll.sending ?? [])].filter(({ exit, isOwed }) => exit === undefined && !isOwed);
-    const timed = [
-      ...runs
-        .filter(({ objectless }) => objectless.isOwed !== true)
-        .map((run) => ({ run, slots: this.#slotsOf(run.metadata.uid), ...this.#onShelf(run) })),
-      ...sending.map((each) => ({
-        run: each.open.workflow,
-        slots: each.view.state.slots,
-        ...this.#small(each, small),
-      })),
-    ];
-    const isKnown = (uid: string): boolean => small?.isLive(uid) === true;
-    return this.#worked.look(timed, isKnown, this.#options.timers.nowMs());
+  #long(runs: readonly ObjectlessRun[], audit: RunAudit | undefined): readonly Candidate[] {
+    const timed = runs
+      .filter(({ objectless }) => objectless.isOwed !== true)
+      .map((run) => ({ run, slots: this.#slotsOf(run.metadata.uid), ...this.#onShelf(run) }));
+    const driven = [...(audit?.inspector.longRuns ?? [])].map((watch) => ({
+      queue: watch.taskQueue,
+      want: () => audit?.inspector.longRuns.delete(watch) === true && this.#promote(watch.name, watch.taskQueue, audit),
+    }));
+    return [...this.#worked.look(timed, this.#options.timers.nowMs()), ...driven];
   }
 
-  #payOwed(small: SmallRuns, hasPlace: HasPlace): void {
-    for (const tally of small.roll.tallies.values()) {
-      if (tally.owed === 0 || !hasPlace(tally.queue, 0)) continue;
-      for (const run of small.roll.byName.values()) {
-        if (run.tally !== tally || !run.isOwed || run.stage !== 'Live' || run.exit !== undefined) continue;
-        if (!hasPlace(tally.queue, 1)) break;
-        this.#small(run, small).want();
-      }
-    }
+  #payOwed(audit: RunAudit, hasPlace: HasPlace): void {
+    for (const [queue, names] of audit.owed)
+      for (const name of names) if (!this.#leaving.has(name) && hasPlace(queue, 1)) this.#promote(name, queue, audit);
+  }
+
+  /** After a failure the audit finds the run again. */
+  #promote(name: string, queue: string, audit: RunAudit): void {
+    this.#leaving.set(name, queue);
+    const done = (): unknown => this.#leaving.delete(name);
+    audit.takeOver(name, promote).then(done, done);
   }
 
   /** After a failure the next look finds the run again. */
   #onShelf(run: ObjectlessRun): Candidate {
-    const change = (now: ObjectlessRun | undefined) => now && ({ is: 'Change', run: wanted(now) } as const);
+    const change = (now: ObjectlessRun | undefined) => now && ({ is: 'Change', run: promote(now) } as const);
     return {
       queue: queueOf(run),
       want: () => void this.#shelf.change(run.metadata.name, change).catch(() => undefined),
     };
-  }
-
-  #small(run: SmallRun, small: SmallRuns | undefined): Candidate {
-    const want = (): void => {
-      this.#leaving.add(run);
-      small?.leave(run, wantedExit);
-    };
-    return { queue: run.tally.queue, want };
   }
 
   #places(): HasPlace {
@@ -149,7 +133,7 @@ export class WorkflowGrants {
     const all = [...coming, ...workflows.expected.list(), ...workflows.group(namespace)];
     const own = all.filter((each) => isLive(each) && each.metadata.namespace === namespace && queueOf(each) === name);
     const live = [...new Map(own.map((each) => [each.metadata.name, each])).values()];
-    const leaving = [...this.#leaving].filter(({ tally }) => tally.queue === name).length;
+    const leaving = [...this.#leaving.values()].filter((each) => each === name).length;
     return freePlaces(queue, { live: live.length, running: live.filter(isRunning).length }) - leaving;
   }
 

@@ -1,4 +1,4 @@
-// Finds out which version of the key rules (`perKey`, `unique`) the workers of a pool support.
+// Finds out what the workers of a pool support: which version of the key rules (`perKey`, `unique`), and worker-driven runs.
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import { conditionOf } from '#core/why/why.ts';
@@ -35,4 +35,20 @@ function rememberedVersion(pool: WorkerPool): number {
   // An operator of 0.4.0 wrote only the reason.
   const wasTooOld = conditionOf(pool, 'Ready')?.reason === 'WorkersTooOld';
   return status.keyRulesVersion ?? (wasTooOld ? keyRulesVersions.none : keyRulesVersions.current);
+}
+
+/** Whether all workers of a pool claim the ends of worker-driven steps. Undefined for an image of its own that has not run yet. */
+export function continuesCanvases(
+  pool: WorkerPool,
+  pods: readonly Pod[],
+  leases?: readonly WorkerLease[],
+): boolean | undefined {
+  const { metadata, spec, status = {} } = pool;
+  // Without a reading of the leases, pods that run may have any release.
+  if (leases === undefined && pods.length > 0) return status.continuesCanvases;
+  const uids = new Set(pods.map((pod) => pod.metadata.uid));
+  const own = leases?.filter(({ podUid }) => uids.has(podUid)) ?? [];
+  if (own.length > 0) return own.every((lease) => lease.continuesCanvases === true);
+  if (spec.runtime === 'Celery' || spec.image === undefined) return true;
+  return status.observedGeneration === metadata.generation ? status.continuesCanvases : undefined;
 }

@@ -2,7 +2,7 @@ import { decodeResultMeta, saysEnded } from '#core/celery/result-meta.ts';
 import { observeResult, observeUnreadable, type ObservedResult } from '#core/workflow/decide/observe-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import { endNewerAttempt } from './stopping/newer-attempt.ts';
-import type { WatchedDriver } from './run/driven-run.ts';
+import type { DrivenRun } from './run/driven-run.ts';
 import type { RunPorts } from './ports/run-ports.ts';
 
 type DeliveryPorts = Pick<RunPorts, 'broker' | 'log' | 'payloadLimits'>;
@@ -13,7 +13,7 @@ type DeliveryPorts = Pick<RunPorts, 'broker' | 'log' | 'payloadLimits'>;
  */
 export function deliver(
   { id, text }: { readonly id: string; readonly text: string },
-  find: (run48: string) => WatchedDriver | undefined,
+  find: (run48: string) => DrivenRun | undefined,
   ports: DeliveryPorts,
 ): void {
   const seen = observationOf(id, text, ports);
@@ -29,7 +29,7 @@ export function deliver(
 function byLimitOfStep(
   seen: ObservedResult,
   { id, text }: { readonly id: string; readonly text: string },
-  { run }: WatchedDriver,
+  { run }: DrivenRun,
   { payloadLimits }: DeliveryPorts,
 ): ObservedResult {
   const resultBytes = resultLimitOf(run.plan, seen.observation.step, payloadLimits);

@@ -1,8 +1,8 @@
 import { errorText } from '#core/base/error-text.ts';
+import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Hearing } from '#io/results/result-store.ts';
 import { deliver } from './deliver.ts';
 import type { RunDriver } from './driver/run-driver.ts';
-import type { GuestRuns } from './guest-runs.ts';
 import { doubtLost } from './lost-runs.ts';
 import { InboxRoom } from './memory/inbox-room.ts';
 import { HoldersWord } from './missing-messages/holders-word.ts';
@@ -10,7 +10,6 @@ import { Sweep } from './missing-messages/sweep.ts';
 import type { Router } from './ports/route.ts';
 import type { RunPorts } from './ports/run-ports.ts';
 import type { StoreClock } from './ports/store-clock.ts';
-import type { WatchedDriver } from './run/driven-run.ts';
 
 const usualSweepMs = 5_000;
 /** Many runs are taken over at about the same time. One sweep, this long after the first, serves them all. */
@@ -19,7 +18,6 @@ const takeOverMs = 100;
 export interface ListeningOptions {
   /** The live runs by `run48`, the twelve hex digits that their task ids contain. */
   readonly drivers: ReadonlyMap<string, RunDriver>;
-  readonly guests: () => GuestRuns | undefined;
   readonly storeClock: StoreClock;
 }
 
@@ -39,16 +37,14 @@ export class Listening {
   #stopWatching: () => void = () => undefined;
   readonly #swept: (() => void)[] = [];
   #isSweepAsked = false;
-  /** Whether announcements for guests may have been lost since a sweep has looked at all their tasks. */
-  #haveGuestsMissed = false;
+  readonly #unknownListeners = new Set<(id: string) => void>();
   #isClosed = false;
 
   constructor(ports: RunPorts, options: ListeningOptions) {
     this.#ports = ports;
     this.#options = options;
     this.room = new InboxRoom(ports.seenBytes, ports.memory?.seen);
-    const find = (run48: string): WatchedDriver | undefined =>
-      options.drivers.get(run48) ?? options.guests()?.find(run48);
+    const find = (run48: string): RunDriver | undefined => options.drivers.get(run48);
     this.#holders = new HoldersWord(ports, {
       find,
       deliver: (id, text) => deliver({ id, text }, find, ports),
@@ -56,7 +52,6 @@ export class Listening {
     });
     this.#sweep = new Sweep(ports, {
       drivers: () => options.drivers.values(),
-      guests: (everything) => this.#guestsToSweep(everything),
       holders: this.#holders,
       room: this.room,
     });
@@ -65,15 +60,9 @@ export class Listening {
   begin(): void {
     this.#hearing = this.#ports.results.hear({
       heard: (id, text) => this.#hear(id, text),
-      missed: () => {
-        this.#noteMissed();
-        void this.#sweep.run({ everything: true });
-      },
+      missed: () => void this.#sweep.run({ everything: true }),
     });
-    this.#stopWatching = this.#ports.store.watchServer(() => {
-      this.#noteMissed();
-      void this.#sweepOnce({ everything: true });
-    });
+    this.#stopWatching = this.#ports.store.watchServer(() => void this.#sweepOnce({ everything: true }));
     this.#sweepLater();
   }
 
@@ -90,6 +79,11 @@ export class Listening {
     this.#swept.push(listener);
   }
 
+  onUnknownRun(listener: (id: string) => void): () => void {
+    this.#unknownListeners.add(listener);
+    return () => this.#unknownListeners.delete(listener);
+  }
+
   /** Wraps a router. Its first route with `isAsked` begins the listening for shutdown notices. */
   listeningFor(router: Router): Router {
     return this.#sweep.listening(router);
@@ -97,10 +91,9 @@ export class Listening {
 
   /**
    * Plans one sweep for all results that were missed: those announced before their run was taken over, and those for
-   * which there was no room. `Own`: the guests have missed nothing.
+   * which there was no room.
    */
-  sweepSoon(which: 'All' | 'Own' = 'All'): void {
-    this.#haveGuestsMissed ||= which === 'All';
+  sweepSoon(): void {
     if (this.#isSweepAsked) return;
     this.#isSweepAsked = true;
     this.#ports.clock.after(takeOverMs, () => {
@@ -109,26 +102,12 @@ export class Listening {
     });
   }
 
-  #noteMissed(): void {
-    this.#haveGuestsMissed = true;
-    this.#options.guests()?.noteSweep(true);
-  }
-
-  #guestsToSweep(everything: boolean): Iterable<WatchedDriver> {
-    const guests = everything && !this.#haveGuestsMissed ? undefined : this.#options.guests();
-    if (everything) this.#haveGuestsMissed = false;
-    else guests?.noteSweep(false);
-    return guests?.watched() ?? [];
-  }
-
   /** Takes in an announced result. If there is no room for it, a sweep finds it later. */
   #hear(id: string, text: string): void {
-    if (!this.room.isFull && this.#sweep.mayFetch(text.length)) {
-      this.#holders.hear(id, text);
-      return;
-    }
-    this.#options.guests()?.suspect(id);
-    this.sweepSoon();
+    if (!this.#options.drivers.has(decodeTaskId(id)?.run48 ?? ''))
+      for (const listener of this.#unknownListeners) listener(id);
+    else if (!this.room.isFull && this.#sweep.mayFetch(text.length)) this.#holders.hear(id, text);
+    else this.sweepSoon();
   }
 
   async #sweepOnce({ everything }: { readonly everything: boolean }): Promise<void> {

@@ -1,14 +1,16 @@
+import { run48Of, shardOf } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
+import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { foundRun } from './recovery/found-run.ts';
 import { ClientRevokes } from './given-ids/client-revokes.ts';
 import { GivenIds } from './given-ids/given-ids.ts';
 import { translatingPorts } from './given-ids/translating-ports.ts';
-import type { GuestRuns, Host, PassedOn } from './guest-runs.ts';
 import { StoreClock } from './ports/store-clock.ts';
 import { Listening } from './listening.ts';
 import { LiveRun } from './run/live-run.ts';
 import { outstandingOf } from './run/outstanding.ts';
+import type { SentTimes } from './run/reported-tasks.ts';
 import { mendedRun } from './recovery/mended-run.ts';
 import { NotBegun } from './recovery/not-begun.ts';
 import type { RememberedRun, ShownRun } from './recovery/recovery.ts';
@@ -20,7 +22,6 @@ import type { RunPorts } from './ports/run-ports.ts';
 import type { RunSettings } from './ports/run-settings.ts';
 import { Shards, shardCount } from './ports/shards.ts';
 import { stoppedBecause } from './driver/stopped-because.ts';
-import { guestsInWindow } from './window/bid.ts';
 import { Window } from './window/window.ts';
 import { stopAll, stopStored } from './stopping/withdraw.ts';
 import { SharedCalls } from './cache/shared-calls.ts';
@@ -46,13 +47,20 @@ export interface RunOrder {
   readonly onChange: () => void;
 }
 
+export interface Adoption {
+  /** The run is only stored for its readers. Default false. */
+  readonly hasEnded?: boolean;
+  /** When its running tasks were sent, for metrics and traces. */
+  readonly sentTimes?: SentTimes;
+}
+
 /**
  * Drives all runs of one home. News about a task may arrive twice or never. The deciding script lets nothing take
  * effect twice, and a sweep finds what was missed.
  */
 export class RunEngine {
   readonly cache: RunPorts['cache'];
-  readonly #ports: RunPorts;
+  readonly ports: RunPorts;
   readonly #shards: Shards;
   readonly #byRun48 = new Map<string, RunDriver>();
   readonly #byUid = new Map<string, RunDriver>();
@@ -61,6 +69,8 @@ export class RunEngine {
   readonly #listening: Listening;
   readonly #scheduledTasks = new ScheduledTasks();
   readonly #narrowTurns = new NarrowTurns();
+  /** Of the adopted runs that have not begun here yet, by UID. */
+  readonly #sentTimes = new Map<string, SentTimes>();
   readonly #givenIds = new GivenIds();
   readonly #revokes: ClientRevokes;
   readonly #sharedCalls: SharedCalls;
@@ -69,17 +79,14 @@ export class RunEngine {
    * open.
    */
   #untaken: Set<string> | undefined;
-  #host: Host | undefined;
-  #guests: GuestRuns | undefined;
   #isClosed = false;
 
   constructor(plainPorts: RunPorts) {
     const ports = translatingPorts(plainPorts, this.#givenIds);
-    [this.#ports, this.cache] = [ports, ports.cache];
-    this.#revokes = new ClientRevokes(ports, () => [
-      ...[...this.#byUid.values()].filter(({ stopped }) => stopped === undefined),
-      ...(this.#guests?.watched() ?? []),
-    ]);
+    [this.ports, this.cache] = [ports, ports.cache];
+    this.#revokes = new ClientRevokes(ports, () =>
+      [...this.#byUid.values()].filter(({ stopped }) => stopped === undefined),
+    );
     this.#shards = new Shards(ports.store);
     this.#storeClock = new StoreClock(ports.store, ports.clock);
     this.#window = new Window({
@@ -87,7 +94,6 @@ export class RunEngine {
       capacityOf: ports.capacityOf,
       onRoom: (uids) => {
         for (const uid of uids) this.#byUid.get(uid)?.schedule();
-        if (uids.includes(guestsInWindow)) this.#guests?.noteRoom();
       },
     });
     this.#sharedCalls = new SharedCalls({
@@ -97,7 +103,6 @@ export class RunEngine {
     });
     this.#listening = new Listening(ports, {
       drivers: this.#byRun48,
-      guests: () => this.#guests,
       storeClock: this.#storeClock,
     });
     this.#listening.onSwept(() => this.#revokes.pursueSoon());
@@ -107,15 +112,36 @@ export class RunEngine {
     return this.#isClosed;
   }
 
-  get host(): Host {
-    return (this.#host ??= {
-      ...this.#ports,
-      ...{ window: this.#window, givenIds: this.#givenIds, storeClock: this.#storeClock, shards: this.#shards },
-      listeningFor: (router) => this.#listening.listeningFor(router),
-      hasRun: (uid) => this.has(uid),
-      welcome: (guests) => (this.#guests = guests),
-      sweepSoon: () => this.#listening.sweepSoon(),
-    });
+  /** The id by which the engine knows the task that has this id on the wire. */
+  encodedIdOf(id: string): string {
+    return this.#givenIds.encodedIdOf(id) ?? id;
+  }
+
+  /** The time by the clock of the runs' Redis. */
+  storeNowMs(): number {
+    return Math.floor(this.#storeClock.nowMs());
+  }
+
+  /** Calls `listener` with the id of each announced result or note whose run is not driven here. Returns how to stop that. */
+  onUnknownRun(listener: (id: string) => void): () => void {
+    return this.#listening.onUnknownRun(listener);
+  }
+
+  /**
+   * Stores a run that has begun elsewhere, so that `begin` finds it. If the store has it, an earlier try has put it there.
+   * Throws `RunStoreUnavailable`, and `NotBegun` when another operator leads.
+   */
+  async adopt(stored: StoredRun, { hasEnded = false, sentTimes = [] }: Adoption = {}): Promise<void> {
+    const { store, isLeading } = this.ports;
+    const key = { uid: stored.head.uid, run48: run48Of(stored.head.uid) };
+    const shard = shardOf(key.run48);
+    const answer = await store.restore(key, { ...stored, fence: this.#shards.fence(shard) });
+    if (!answer.ok && answer.refusal !== 'StaleRev') {
+      if (isLeading()) await this.#shards.take(shard);
+      throw new NotBegun(`Workflow ${key.uid}: another operator has taken its shard`);
+    }
+    if (hasEnded) await store.end(key);
+    else if (sentTimes.length > 0) this.#sentTimes.set(key.uid, sentTimes);
   }
 
   /** Takes all shards, also from another operator, and begins to listen for results. Throws `RunStoreUnavailable`. */
@@ -139,7 +165,6 @@ export class RunEngine {
       ]),
     );
     this.#isClosed = true;
-    this.#guests?.close();
     this.#listening.close();
     this.#window.close();
     this.#revokes.close();
@@ -159,18 +184,17 @@ export class RunEngine {
     const known = this.#byUid.get(order.uid);
     if (known !== undefined) return known;
     const mustExist = order.shown !== undefined || order.remembered !== undefined;
-    const parts = { ...this.#ports, shards: this.#shards, storeClock: this.#storeClock };
+    const parts = { ...this.ports, shards: this.#shards, storeClock: this.#storeClock };
     const found = await foundRun({ uid: order.uid, digest: order.digest, mustExist }, parts);
     const begun = await mendedRun(order, found, parts);
     if (begun === undefined) return undefined;
     const { run: key, stored, isNew, losses } = begun;
     if (this.#isClosed) throw new NotBegun(`Workflow ${order.uid}: its connection was closed while the run began`);
-    if (!isNew) this.#listening.sweepSoon('Own');
-    const { heard, sentTimes } = this.#knownAsGuest(order.uid, stored.head.round);
+    if (!isNew) this.#listening.sweepSoon();
     const { plan, router, settings, notesRounds } = order;
     const shared = { window: this.#window, room: this.#listening.room, narrowTurns: this.#narrowTurns };
     const ports = {
-      ...this.#ports,
+      ...this.ports,
       ...shared,
       storeClock: this.#storeClock,
       givenIds: this.#givenIds,
@@ -178,7 +202,8 @@ export class RunEngine {
     };
     this.#window.assign(key.uid, settings.team ?? '');
     const run = new LiveRun({ key, plan, router: this.#listening.listeningFor(router), stored, settings }, ports);
-    run.reported.remember(sentTimes);
+    run.reported.remember(this.#sentTimes.get(order.uid));
+    this.#sentTimes.delete(order.uid);
     const stopped = stoppedBecause(stored.head, order);
     const onChange = (): void => {
       if (this.#byUid.get(order.uid) === driver) this.#scheduledTasks.noteChange(driver);
@@ -190,14 +215,7 @@ export class RunEngine {
     this.#byUid.set(order.uid, driver);
     this.#untaken?.delete(order.uid);
     this.#scheduledTasks.noteChange(driver);
-    heard.forEach((observation) => driver.observe(observation));
     return driver;
-  }
-
-  /** Guests are always in their first round. */
-  #knownAsGuest(uid: string, round: number): PassedOn {
-    const passed = this.#guests?.passOn(uid);
-    return round === 0 && passed !== undefined ? passed : { heard: [], sentTimes: undefined };
   }
 
   drivers(): Iterable<RunDriver> {
@@ -227,10 +245,7 @@ export class RunEngine {
 
   /** Tasks whose time has not come, by queue. Undefined until all earlier runs were taken over. */
   scheduled(): ReadonlyMap<string, number> | undefined {
-    if (this.#untaken === undefined || this.#untaken.size > 0) return undefined;
-    const counts = new Map(this.#scheduledTasks.count());
-    for (const [queue, count] of this.#guests?.scheduled() ?? []) counts.set(queue, count + (counts.get(queue) ?? 0));
-    return counts;
+    return this.#untaken === undefined || this.#untaken.size > 0 ? undefined : this.#scheduledTasks.count();
   }
 
   /** Takes in a reading of the broker: for each queue, the messages that wait for a worker, whoever sent them. */
@@ -250,7 +265,7 @@ export class RunEngine {
    * a run later. Throws `RunStoreUnavailable`.
    */
   async end(driver: RunDriver): Promise<void> {
-    if (!driver.run.outbox.isInDoubt) await this.#ports.store.end(driver.run.key);
+    if (!driver.run.outbox.isInDoubt) await this.ports.store.end(driver.run.key);
     this.forget(driver);
   }
 
@@ -262,14 +277,14 @@ export class RunEngine {
     driver.stop({ reason: 'Deleted', message: 'the Workflow was deleted' });
     // A turn that is under way may still publish messages. They have to be taken back as well.
     await driver.ended();
-    await stopAll(outstandingOf(driver), this.#ports);
+    await stopAll(outstandingOf(driver), this.ports);
     if (driver.run.plan.sent !== undefined) await driver.run.givenEnds.storeAll();
     await this.end(driver);
   }
 
   /** All runs in the home's registry. */
   async registered(): Promise<readonly RunKey[]> {
-    const shards = Array.from({ length: shardCount }, (_, shard) => this.#ports.store.registered(shard));
+    const shards = Array.from({ length: shardCount }, (_, shard) => this.ports.store.registered(shard));
     return (await Promise.all(shards)).flat();
   }
 
@@ -280,10 +295,11 @@ export class RunEngine {
    * call. Throws `RunStoreUnavailable`.
    */
   async endForgotten(key: RunKey, queues: readonly string[]): Promise<void> {
-    const stored = await this.#ports.store.read(key);
-    const isDone = stored === undefined || (await stopStored(key, stored, queues, this.#ports));
-    if (isDone) await this.#ports.store.end(key);
+    const stored = await this.ports.store.read(key);
+    const isDone = stored === undefined || (await stopStored(key, stored, queues, this.ports));
+    if (isDone) await this.ports.store.end(key);
     this.#untaken?.delete(key.uid);
+    this.#sentTimes.delete(key.uid);
   }
 
   /** Stops driving a run and leaves it in the store as it is. `begin` takes it up again. */

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 import time
-from typing import Any, Mapping
+from typing import Any, Mapping, NamedTuple
 from uuid import uuid4
 
 from amqp.exceptions import NotFound
@@ -12,18 +12,30 @@ from celery import Celery
 from kombu import Connection, serialization
 
 from .kept_client import keep_client
+from .shared_with_operator import QUEUE_RULES_KEY
 from .steps import Options
 from .unsupported import UnsupportedCanvas
 
 RUN_TASK = 'arpeggio.run'
-# The operator keeps the rules of each queue in this hash (`rulesText` in `core/traffic/traffic-rules.ts`).
-RULES_KEY = 'arp:traffic'
 CANVASES_WORD = 4
 # `core/celery/result-expiry.ts`. Not a setting of the run, which an older operator would refuse.
 EXPIRES_HEADER = 'arpeggio_result_expires'
 ASK_EVERY_SECONDS = 5
 # `sentCanvasBytes` in `core/base/limits.ts`. The operator reads no longer message, so it could not end its ids.
 MOST_MIB = 47
+
+
+class RunMessage(NamedTuple):
+    """The `arpeggio.run` message of a canvas."""
+
+    id: str
+    body: str
+    # Those of `Producer.publish`.
+    options: Options
+
+    @property
+    def run_name(self) -> str:
+        return f'canvas-{self.id}'
 
 
 class CanvasQueue:
@@ -56,7 +68,7 @@ class CanvasQueue:
 
     def _is_marked(self, connection: Connection) -> bool:
         with connection.default_channel.conn_or_acquire() as client:
-            return len((client.hget(RULES_KEY, self._name) or b'').split()) > CANVASES_WORD
+            return takes_canvases(client.hget(QUEUE_RULES_KEY, self._name))
 
     def _exists(self, connection: Connection) -> bool:
         """The operator makes the queue, and this package never does."""
@@ -74,32 +86,41 @@ class CanvasQueue:
         seconds = backend.prepare_expires(None, int)
         return f'{seconds or 0} {getattr(backend, "failure_expires", seconds) or 0}'
 
-    def publish(self, canvas: object, settings: Mapping[str, Any], options: Options, more_headers: Options) -> str:
-        """Returns the id of the message. Receivers of signals do not see it: for the app it is no task."""
-        conf, run_id = self._app.conf, str(uuid4())
-        kwargs = {**settings, 'as_celery': True}
+    def message_for(self, canvas: object, settings: Mapping[str, Any], more_headers: Options) -> RunMessage:
+        """Receivers of signals do not see this message: for the app it is no task."""
+        run_id, kwargs = str(uuid4()), {**settings, 'as_celery': True}
         headers, properties, body, _ = self._app.amqp.as_task_v2(
             run_id, RUN_TASK, [canvas], kwargs, ignore_result=True, argsrepr='(...)', kwargsrepr='{...}'
         )
-        headers[EXPIRES_HEADER] = self._expiry()
-        content_type, encoding, text = serialization.dumps(body, serializer='json')
+        text = serialization.dumps(body, serializer='json')[2]
         if len(text) > MOST_MIB * 2**20:
             raise UnsupportedCanvas(f'it is more than {MOST_MIB} MiB long as JSON')
-        acquiring = self._app.producer_or_acquire(options.get('producer'))
-        with acquiring as producer, producer.connection._reraise_as_library_errors():
-            producer.publish(
-                text,
-                exchange='',
-                routing_key=self._name,
-                content_type=content_type,
-                content_encoding=encoding,
-                compression=conf.task_compression,
-                delivery_mode=2,
-                retry=conf.task_publish_retry if options.get('retry') is None else options['retry'],
-                retry_policy={**conf.task_publish_retry_policy, **(options.get('retry_policy') or {})},
-                headers={**headers, **more_headers},
-                **properties,
-            )
-            # Only now: asking for the channel connects, without the retries of `publish`.
-            keep_client(producer.channel)
-        return run_id
+        headers = {**headers, EXPIRES_HEADER: self._expiry(), **more_headers}
+        delivery = {'exchange': '', 'routing_key': self._name, 'delivery_mode': 2}
+        return RunMessage(run_id, text, {**delivery, 'headers': headers, **properties})
+
+    def publish(self, message: RunMessage, of_call: Options) -> None:
+        options = {**message.options, 'compression': self._app.conf.task_compression}
+        publish_json(self._app, message.body, options, of_call)
+
+
+def takes_canvases(queue_rules: bytes | None) -> bool:
+    """Reads a value of `QUEUE_RULES_KEY` (`rulesText` in `core/traffic/traffic-rules.ts`)."""
+    return len((queue_rules or b'').split()) > CANVASES_WORD
+
+
+def publish_json(app: Celery, text: str, options: Options, of_call: Options) -> None:
+    """`options` are those of `Producer.publish`. The call and the app say how long to wait for the broker."""
+    conf = app.conf
+    acquiring = app.producer_or_acquire(of_call.get('producer'))
+    with acquiring as producer, producer.connection._reraise_as_library_errors():
+        producer.publish(
+            text,
+            content_type='application/json',
+            content_encoding='utf-8',
+            retry=conf.task_publish_retry if of_call.get('retry') is None else of_call['retry'],
+            retry_policy={**conf.task_publish_retry_policy, **(of_call.get('retry_policy') or {})},
+            **options,
+        )
+        # Only now: asking for the channel connects, without the retries of `publish`.
+        keep_client(producer.channel)

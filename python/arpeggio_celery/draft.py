@@ -70,6 +70,7 @@ class Draft:
         try:
             apply = functools.partial(self._apply, task, is_errback and _is_called_in_place(task), is_sent_at_once)
             modules = _modules_with_hooks(self._app, task)
+            call.has_hooks = bool(modules)
             if modules:
                 self._effects.run(f'apply_async of {name}', apply, modules)
             else:
@@ -111,6 +112,7 @@ class Draft:
         asked = {key: value for key, value in options.items() if key not in NOT_FOR_ROUTER}
         ask = functools.partial(router.route, asked, options.get('route_name') or name, args, self._call.kwargs, task)
         is_table = not is_of_app(router.route) and all(isinstance(each, MapRoute) for each in router.routes or ())
+        self._call.has_hooks |= not is_table
         route = ask() if is_table else self._effects.run(f'the router of {name}', ask)
         try:
             queue = queue_of(route, self._app.amqp.queues, self._app.conf.task_default_queue)

@@ -13,11 +13,11 @@ MOST_DAYS = 490
 
 
 def require_within_reach(call: Call) -> None:
-    if _wait_of(call) > timedelta(days=MOST_DAYS):
+    if wait_of(call) > timedelta(days=MOST_DAYS):
         raise UnsupportedCanvas(f'the task {call.sig.task} is due in more than {MOST_DAYS} days')
 
 
-def _wait_of(call: Call) -> timedelta:
+def wait_of(call: Call) -> timedelta:
     countdown, eta = call.options.get('countdown'), call.options.get('eta')
     try:
         if countdown:

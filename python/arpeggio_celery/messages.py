@@ -38,6 +38,9 @@ class Messages:
         self._inherits_priority = app.conf.task_inherit_parent_priority
         self._calls: list[tuple[Call, Origin]] = []
         self._without_id: set[Call] = set()
+        # The headers that receivers gave the first task, and the own headers of the calls that have borrowed them.
+        self._of_first: Options | None = None
+        self._unannounced: dict[Call, Options] = {}
 
     def draft(self, steps: Steps) -> None:
         placed = list(_placed(steps, Origin()))
@@ -85,17 +88,32 @@ class Messages:
                 del options[name]
         return after
 
-    def announce(self) -> None:
-        """Sends the signals. Most errbacks never run, so they only get what receivers gave the first task."""
-        if not self._receivers.exist():
+    def has_given_id(self, call: Call) -> bool:
+        return call not in self._without_id
+
+    def has_receivers(self) -> bool:
+        return self._receivers.exist()
+
+    def announce(self, only_first: bool = False) -> None:
+        """Sends the signals, once for each call. With `only_first`, the workers send those of the later steps.
+
+        Such a step and an errback get the headers that receivers gave the first task, in case the operator sends them.
+        """
+        if not self.has_receivers():
             return
-        of_first: Options | None = None
+        is_repeated = self._of_first is not None
         for call, origin in self._calls:
-            if origin.is_errback:
-                call.options['headers'] = {**(of_first or {}), **(call.options.get('headers') or {})}
+            if is_repeated and (origin.is_errback or call not in self._unannounced):
+                continue
+            own = self._unannounced.pop(call, call.options.get('headers') or {})
+            if origin.is_errback or (only_first and origin.gives_input):
+                call.has_hooks |= self._receivers.app_listens_to(call.sig.task)
+                self._unannounced[call] = own
+                call.options['headers'] = {**(self._of_first or {}), **own}
             else:
+                call.options['headers'] = own
                 added = self._announce_call(call, origin.gives_input and not call.sig.immutable)
-                of_first = added if of_first is None else of_first
+                self._of_first = added if self._of_first is None else self._of_first
 
     def _announce_call(self, call: Call, has_input: bool) -> Options:
         """Takes over what the receivers change, and returns the headers among it."""

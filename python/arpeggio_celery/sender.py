@@ -1,4 +1,4 @@
-"""Sends the canvases of one app, each as one message."""
+"""Sends the canvases of one app, straight to the queues of their tasks or as one message to the operator."""
 
 from __future__ import annotations
 
@@ -10,11 +10,15 @@ from celery.backends.rpc import RPCBackend
 from celery.result import GroupResult
 
 from .canvas_queue import CanvasQueue
+from .direct_plan import plan_of
+from .direct_rule import has_redis_backend
+from .direct_sender import DirectSender
 from .draft import task_of
 from .effects import Effects
 from .far_future import require_within_reach
 from .messages import Messages
 from .result_tree import WORKFLOW_ATTRIBUTE, results_of
+from .shared_with_operator import IGNORED_RESULTS_HEADER, MAX_ELEMENTS
 from .steps import OWN_OPTION, Call, Given, Options, StepReader, calls_in
 from .unsupported import UnsupportedCanvas
 from .wire import written
@@ -28,6 +32,7 @@ class Sender:
     def __init__(self, app: Celery, queue: str, may_fall_back: bool, trusts_hooks: bool) -> None:
         self._app = app
         self._queue = CanvasQueue(app, queue)
+        self._direct = DirectSender(app, queue)
         self._may_fall_back = may_fall_back
         self._effects = Effects(are_harmless=trusts_hooks)
         self._said: set[str] = set()
@@ -51,10 +56,18 @@ class Sender:
         messages.draft(steps)
         for call in calls:
             _require_json(call.options.get('serializer') or 'json', f'the task {call.sig.task}')
-        messages.announce()
+        rule = None if settings else self._direct.rule(of_call.get('producer'))
+        plan = rule and plan_of(steps, rule, can_count_chords=has_redis_backend(app))
+        messages.announce(only_first=bool(plan))
         # A GroupResult subscribes to its members when it is made, which must be before they can end.
         results = results_of(app, steps)
-        run_id = self._queue.publish(written(steps), settings, of_call, _trace_of(calls[0]))
+        message = self._queue.message_for(written(steps), settings, _headers_of_run(calls))
+        if not (rule and plan and self._direct.send(rule, plan, message, messages.has_given_id, of_call)):
+            if plan and messages.has_receivers():
+                messages.announce()
+                message = message._replace(body=self._queue.message_for(written(steps), settings, {}).body)
+            # The id stays. If the record was added after all, the operator drops this message as a duplicate.
+            self._queue.publish(message, of_call)
 
         # For a group whose only member ends in a group, Celery returns that one.
         if len(results) == 1 and isinstance(results[0], GroupResult) and len(results[0]) == 1:
@@ -65,7 +78,7 @@ class Sender:
         parent = app.current_worker_task
         if parent and of_call.get('add_to_parent', True):
             parent.add_trail(results[0])
-        setattr(results[-1], WORKFLOW_ATTRIBUTE, f'canvas-{run_id}')
+        setattr(results[-1], WORKFLOW_ATTRIBUTE, message.run_name)
         return results[-1]
 
     def fall_back(self, reason: UnsupportedCanvas) -> None:
@@ -93,10 +106,16 @@ class Sender:
             raise UnsupportedCanvas(f'the task {name} belongs to an app with another broker')
 
 
-def _trace_of(first: Call) -> Options:
-    """A tracer hears only of tasks. The run joins the trace that it gave the first one."""
-    headers = first.options.get('headers') or {}
-    return {name: headers[name] for name in TRACE_HEADERS if name in headers}
+def _headers_of_run(calls: list[Call]) -> Options:
+    # A tracer hears only of tasks. The run joins the trace that it gave the first one.
+    of_first = calls[0].options.get('headers') or {}
+    headers = {name: of_first[name] for name in TRACE_HEADERS if name in of_first}
+    # The ids of a large canvas would not fit into a header of AMQP, and workers do not drive it.
+    if len(calls) <= MAX_ELEMENTS:
+        ids = [call.options.get('task_id') for call in calls if call.options.get('ignore_result')]
+        if any(ids):
+            headers[IGNORED_RESULTS_HEADER] = [str(each) for each in ids if each]
+    return headers
 
 
 def _require_json(serializer: str, owner: str) -> None:

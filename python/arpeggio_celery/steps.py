@@ -39,6 +39,9 @@ class Call:
         self.args = args
         self.kwargs = kwargs
         self.options = options
+        # The call as the app made it. A draft replaces the three fields above.
+        self.original = Given(args, kwargs, options)
+        self.has_hooks = False
         self.links: list[Steps] = []
         self.errbacks: list[Steps] = []
         # `link()` and `link_error()` of Celery do not add a signature that the task has already.

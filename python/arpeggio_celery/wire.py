@@ -32,6 +32,10 @@ def written(steps: Steps) -> Written:
     return parts[0] if len(steps) == 1 and isinstance(steps[0], Call) else _composite('chain', tasks=parts[::-1])
 
 
+def iso_of(moment: datetime) -> str:
+    return (moment if moment.tzinfo else moment.replace(tzinfo=timezone.utc)).isoformat()
+
+
 def _members(group: Group) -> list[Written]:
     return [written(member) for member in group.members]
 
@@ -46,9 +50,8 @@ def _task(call: Call) -> Written:
         if name in options:
             options['headers'] = {name: options.pop(name), **options.get('headers', {})}
     for name in ('eta', 'expires'):
-        moment = options.get(name)
-        if isinstance(moment, datetime):
-            options[name] = (moment if moment.tzinfo else moment.replace(tzinfo=timezone.utc)).isoformat()
+        if isinstance(options.get(name), datetime):
+            options[name] = iso_of(options[name])
     for name, handlers in (('link', call.links), ('link_error', call.errbacks)):
         if handlers:
             options[name] = [written(steps) for steps in handlers]

@@ -6,7 +6,7 @@ does not start, and its pool names it (`CeleryUnsupported`).
 
 Some attributes of single objects are replaced as well:
 - of each task `run` (`task_wrappers.py`), and its own `__call__` and `before_start` (`stand_ins/around_tasks.py`,
-  `unique/survivors.py`)
+  `unique/survivors.py`, `sent_canvases/step_endings.py`)
 - `store_result` of an app's own result store, and `run` of `celery.accumulate` (`second_result_store.py`)
 - of the consumer `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and `timer` while the handler of a task is made
   (`eta_schedule/early_messages.py`)
@@ -68,6 +68,7 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from replacements_for_steps('celery.backends.redis:RedisBackend')
     yield from _for_unreadable_messages(parts)
     yield from _for_sending(parts)
+    yield from _for_worker_driven_runs(parts)  # After those for steps, so that its wrappers are called before them.
     yield from _for_changing_servers(parts)
     if isinstance(parts.intake, RedisIntake):
         yield from _on_redis(parts.intake, parts.pod)
@@ -115,7 +116,7 @@ def _for_unique_tasks(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.backends.base:Backend._get_result_meta', name_survivor)
     yield wrap('celery.worker.request:Request.on_accepted', parts.survivors.watcher.note_start)
     yield wrap('kombu.pidbox:Node.handle', parts.survivors.watcher.handle_command)
-    end_merged = functools.partial(end_merged_calls, parts.survivors)
+    end_merged = functools.partial(end_merged_calls, parts.survivors, parts.canvas_steps)
     yield wrap('celery.app.trace:build_tracer', end_merged)
     yield wrap('celery.worker.consumer.consumer:build_tracer', end_merged)
     yield rely_on('celery.app.trace:trace_ok_t')
@@ -164,6 +165,22 @@ def _for_sending(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.app.amqp:AMQP._create_task_sender', parts.sending.make_sender)
     for name in ('RedisBackend.set_chord_size', 'RedisBackend.add_to_chord', 'ResultConsumer.consume_from'):
         yield wrap(f'celery.backends.redis:{name}', call_when_back)
+
+
+def _for_worker_driven_runs(parts: WorkerParts) -> Iterator[Replacement]:
+    steps = parts.canvas_steps
+    yield wrap('celery.app.trace:build_tracer', steps.build_tracer)
+    yield wrap('celery.worker.consumer.consumer:build_tracer', steps.build_tracer)
+    yield wrap('celery.backends.base:Backend.mark_as_done', steps.mark_as_done)
+    yield wrap('celery.backends.base:Backend.mark_as_failure', steps.mark_as_failure)
+    yield wrap('celery.backends.base:Backend.mark_as_revoked', steps.mark_as_revoked)
+    yield wrap('celery.backends.base:Backend.chord_error_from_stack', steps.fail_body)
+    yield wrap('celery.worker.consumer:Consumer.on_unknown_task', steps.on_unknown_task)
+    yield wrap('celery.app.task:Task.signature_from_request', steps.signature_for_retry)
+    yield wrap('celery.app.task:Task.replace', steps.replace)
+    yield wrap('celery.app.task:Task.add_to_chord', steps.add_to_chord)
+    yield wrap('celery.canvas:Signature.apply_async', parts.prepared.apply_async)
+    yield wrap('celery.app.amqp:AMQP._create_task_sender', parts.prepared.make_sender)
 
 
 def _for_changing_servers(parts: WorkerParts) -> Iterator[Replacement]:

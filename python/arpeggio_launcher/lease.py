@@ -76,6 +76,7 @@ class Lease:
             'queues': self.pod.queues,
             'canRest': True,
             'knowsKeys': True,
+            'continuesCanvases': True,
             'keyRulesVersion': shared.KEY_RULES_VERSION,
             'isResting': is_resting,
             'early': early,

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-import re
 import ssl
 from typing import Any, Mapping
-from urllib.parse import SplitResult, quote, unquote, urlencode, urlsplit
+from urllib.parse import SplitResult, unquote, urlencode, urlsplit
 
 from redis import Redis
 from redis.sentinel import Sentinel
 
+from arpeggio_celery.direct_rule import books_prefix
+
 from .plain_url import plain_url
 from .pod import Pod
-from .shared_with_operator import RABBITMQ_BOOKS_PREFIX
 from .trusted_authorities import TrustedAuthorities
 
 TIMEOUTS = {'socket_timeout': 5, 'socket_connect_timeout': 5}
@@ -88,10 +88,7 @@ class Servers:
         ).master_for(sentinels['master_name'])
 
     def _prefix_on_rabbitmq(self) -> str:
-        """The same as `booksPrefix` in `core/connection/amqp-broker.ts`."""
-        vhost = unquote(urlsplit(self.broker_url).path[1:]) or '/'
-        escaped = re.sub(r'[%\s*?\[\]\\^\x00-\x1f\x7f-\x9f]', lambda found: quote(found[0], safe=''), vhost)
-        return self.results_prefix + RABBITMQ_BOOKS_PREFIX.format(vhost=escaped)
+        return books_prefix(self.results_prefix, unquote(urlsplit(self.broker_url).path[1:]) or '/')
 
 
 def places_in(url: str) -> list[SplitResult]:

@@ -1341,7 +1341,6 @@ REPLACED_SETTINGS = {
 }
 
 # Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.
-RABBITMQ_BOOKS_PREFIX = "arp:amqp:{vhost}:"
 BOOKS_KEY = "arp:books"
 BOOK_MESSAGES_KEY = "unacked:"
 BOOK_INDEX_KEY = "unacked_index:"
@@ -1380,6 +1379,7 @@ MOST_VALUE_BYTES = 268435456
 # Headers of messages (core/celery/task-message.ts)
 KEY_HEADER = "arpeggio_key"
 STEP_ID_HEADER = "arpeggio_step_id"
+CANVAS_HEADER = "arpeggio_canvas"
 UNIQUE_HEADER = "arpeggio_unique"
 MERGED_HEADER = "arpeggio_merged"
 MOST_MERGED_RESULT_BYTES = 8388608
@@ -3165,6 +3165,62 @@ for _ = 1, 2000 do
 end
 for _, key in ipairs(KEYS) do redis.call('PEXPIRE', key, 604800000) end
 return isFull and 0 or 1
+"""
+CLAIM_STEPS_LUA = r"""
+local function run48Of(uid) return string.sub(uid, 1, 8) .. string.sub(uid, 10, 13) end
+local function recordKey(prefix, run48) return prefix .. 'arp:canvas:' .. run48 end
+local function nowMs()
+  local time = redis.call('TIME')
+  return time[1] .. string.format('%03d', time[2] / 1000)
+end
+local function renew(key)
+  local seconds = redis.call('TTL', key)
+  if seconds ~= -2 and seconds < 604800 / 2 then redis.call('EXPIRE', key, 604800) end
+end
+local prefix, verdicts, doneByIndex, hasFlagged = ARGV[1], {}, {}, {}
+local now
+local function hasStoredEnd(resultKey)
+  local status = string.match(redis.call('GETRANGE', resultKey, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+  return status == 'SUCCESS' or status == 'FAILURE'
+end
+local function flag(index, name)
+  redis.call('SADD', index .. 'attention', name)
+  hasFlagged[index] = true
+end
+local function decide(uid, step, outcome, resultKey, isChordMember)
+  local key = recordKey(prefix, run48Of(uid))
+  local index, name, total, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'owner', step))
+  if owner == 'Operator' then
+    local owesErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
+    return owesErrbacks and 'Granted' or 'TakenOver'
+  end
+  if not index then
+    return redis.call('EXISTS', prefix .. 'arp:r:' .. uid .. ':h') == 1 and 'TakenOver' or 'Unrecorded'
+  end
+  if owner == 'Finished' then return 'Duplicate' end
+  if earlier then
+    local isStored = hasStoredEnd(resultKey)
+    if string.match(earlier, '^%S+') == outcome then return (isChordMember or not isStored) and 'Granted' or 'Duplicate' end
+    if isStored then return 'Duplicate' end
+    redis.call('HSET', key, 'owner', 'Operator')
+    flag(index, name)
+    return 'TakenOver'
+  end
+  now = now or nowMs()
+  redis.call('HSET', key, step, outcome .. ' ' .. now)
+  if outcome == 'Succeeded' then
+    doneByIndex[index] = (doneByIndex[index] or 0) + 1
+    if redis.call('HINCRBY', key, 'done', 1) < tonumber(total) then return 'Granted' end
+  end
+  flag(index, name)
+  return 'Granted'
+end
+for at = 2, #ARGV, 5 do
+  verdicts[#verdicts + 1] = decide(ARGV[at], ARGV[at + 1], ARGV[at + 2], ARGV[at + 3], ARGV[at + 4] ~= '')
+end
+for index, count in pairs(doneByIndex) do redis.call('HINCRBY', index .. 'counts', 'done', count) end
+for index in pairs(hasFlagged) do renew(index .. 'attention') end
+return verdicts
 """
 RECORD_ON_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250

@@ -30,6 +30,9 @@ from .orders import Orders
 from .patient_sending import PatientSending
 from .pod import Pod
 from .second_result_store import SecondResultStore
+from .sent_canvases.claims import Claims
+from .sent_canvases.prepared_sending import PreparedSending
+from .sent_canvases.step_endings import StepEndings
 from .servers import Servers
 from .shared_with_operator import VOLUME_PATH
 from .suspects.admission import Admission
@@ -50,9 +53,11 @@ class WorkerParts:
         self.work = WorkDone()
         self.values = _value_store_of(pod)
         self.survivors = Survivors(books)
-        self.screening = Screening(books, self.survivors)
+        self.canvas_steps = StepEndings(Claims(servers.connect_to_results(), servers.results_prefix))
+        self.screening = Screening(books, self.survivors, self.canvas_steps)
         self.failed_messages = FailedMessages(books)
         self.sending = PatientSending(books, servers.broker_url, pod.options.get('leaveSeconds'))
+        self.prepared = PreparedSending(self.sending, None if servers.is_rabbitmq else books.client)
         orders, isolation = Orders(), Isolation(books)
         self.intake: Intake = (
             KeyedIntake(pod, books, orders, isolation, self.screening, start_of_results(servers.results_prefix))
@@ -72,6 +77,7 @@ class WorkerParts:
             self.logs,
             books.early,
             self.survivors,
+            self.canvas_steps,
         )
         self.requests = RequestHook(conclusion, guard.note_request)
         self.withdrawals = Withdrawals(books, orders)

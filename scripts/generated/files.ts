@@ -17,6 +17,7 @@ import { buildGrafanaBoard } from './grafana-board.ts';
 import { buildLauncherValues, launcherValuesPath } from './launcher-values.ts';
 import { buildLuaScripts, luaScriptsPath } from './lua-scripts.ts';
 import { buildMetricsPage } from './metrics-page.ts';
+import { buildPackageValues, packageValuesPath } from './package-values.ts';
 import { buildReferencePage } from './reference-page.ts';
 import { buildUserRoles, userRolesPath } from './user-roles.ts';
 
@@ -37,6 +38,7 @@ export function buildGeneratedFiles(): ReadonlyMap<string, string> {
   files.set('docs/watch/metrics.md', buildMetricsPage());
   files.set('charts/arpeggio/files/grafana-dashboard.json', buildGrafanaBoard());
   files.set(launcherValuesPath, buildLauncherValues());
+  files.set(packageValuesPath, buildPackageValues());
   files.set(luaScriptsPath, buildLuaScripts());
   files.set(userRolesPath, buildUserRoles());
   return files;

@@ -23,11 +23,11 @@ import { copyField } from '#core/celery/result-copy.ts';
 import { appSettings, replacedBy } from '#core/celery/settings/app-settings.ts';
 import { stepIdHeader } from '#core/celery/step-id-header.ts';
 import * as message from '#core/celery/task-message.ts';
-import { booksPrefix } from '#core/connection/amqp-broker.ts';
 import * as refusals from '#core/connection/value-store-refusals.ts';
 import { valueVolumePath, volumeTroubles } from '#core/connection/value-volume.ts';
 import { routeAttribute } from '#core/from-celery/declared-options.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
+import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
 import { recordBytesKey, recordKey, writeNotesScript } from '#io/attempts/attempt-record.ts';
 import { BrokerKeys, DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
@@ -63,7 +63,6 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     REPLACED_SETTINGS: Object.fromEntries(replacedBy),
   },
   'Keys of Redis, below the prefix of the books (io/brokers/broker-keys.ts). A name follows a last colon.': {
-    RABBITMQ_BOOKS_PREFIX: booksPrefix('', { vhost: '{vhost}' }),
     BOOKS_KEY: keys.books,
     BOOK_MESSAGES_KEY: keys.book('').unacked,
     BOOK_INDEX_KEY: keys.book('').unackedIndex,
@@ -102,6 +101,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   'Headers of messages (core/celery/task-message.ts)': {
     KEY_HEADER: message.keyHeader,
     STEP_ID_HEADER: stepIdHeader,
+    CANVAS_HEADER: canvasHeader,
     UNIQUE_HEADER: uniqueHeader,
     MERGED_HEADER: mergedHeader,
     MOST_MERGED_RESULT_BYTES,
@@ -218,7 +218,7 @@ export function buildLauncherValues(): string {
   return `${[head, `_OPEN_LINES_LUA = ${pythonOf(part)}`, ...rest].join('\n\n')}\n`;
 }
 
-function pythonOf(value: unknown, indent = ''): string {
+export function pythonOf(value: unknown, indent = ''): string {
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   if (typeof value === 'string' && value.includes('\n')) return `r"""${value}"""`;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return JSON.stringify(value);

@@ -25,6 +25,7 @@ import {
   REVOKED_MS,
 } from '#io/brokers/broker-keys.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#io/brokers/redis/list-contents.ts';
+import { afterlifeSeconds, RunKeys } from '#io/runs/run-keys.ts';
 import { ROOT } from '../command.ts';
 
 export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
@@ -43,6 +44,13 @@ const shared: Readonly<Record<string, string>> = {
   revokeUnique: 'io/brokers/key-lines/revoke-unique.lua',
   countJoined: 'io/values/redis/count-joined.lua',
   writeLogs: 'io/logs/write-logs.lua',
+  claimSteps: 'io/sent-canvases/redis/claim.lua',
+};
+
+/** The scripts that the clients of both runtimes call. */
+const ofClients: Readonly<Record<string, string>> = {
+  addRecords: 'io/sent-canvases/redis/add.lua',
+  removeRecords: 'io/sent-canvases/redis/remove.lua',
 };
 
 /** What only TypeScript needs. */
@@ -66,7 +74,12 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   unpark: 'io/brokers/rabbitmq/parking/unpark.lua',
   ring: 'io/brokers/redis/ring.lua',
   writeObjectless: 'io/objectless/redis/write.lua',
-  writeSmall: 'io/objectless/redis/write-small.lua',
+  readRecords: 'io/sent-canvases/redis/read.lua',
+  pollRecords: 'io/sent-canvases/redis/poll.lua',
+  freezeRecord: 'io/sent-canvases/redis/freeze.lua',
+  deferRecord: 'io/sent-canvases/redis/defer.lua',
+  finishRecords: 'io/sent-canvases/redis/finish.lua',
+  requestOfRecord: 'io/sent-canvases/redis/request.lua',
   trimObjectless: 'io/objectless/redis/trim.lua',
   askObjectless: 'io/objectless/redis/ask.lua',
   readObjectless: 'io/objectless/redis/read.lua',
@@ -79,6 +92,11 @@ const ofLauncher: Readonly<Record<string, string>> = {
   recordOnRabbit: 'io/brokers/rabbitmq/held-messages/record.lua',
   storeIfFree: 'io/results/redis/store-if-free.lua',
   storeIfUnchanged: 'io/results/redis/store-if-unchanged.lua',
+};
+
+/** What only `arpeggio_celery` needs. */
+const ofPackage: Readonly<Record<string, string>> = {
+  addAndPush: 'io/sent-canvases/redis/add-and-push.lua',
 };
 
 const keys = new BrokerKeys('');
@@ -109,6 +127,9 @@ const constants: Readonly<Record<string, number | string>> = {
   REPLACEMENT_LEASE_MS,
   CANCELLED_LEASE_MS,
   SURVIVOR_POLL_MS,
+  CANVAS_RECORD_KEY: new RunKeys('').record(''),
+  RECORD_SECONDS: afterlifeSeconds,
+  MAX_RECORD_BYTES: limits.liveSmallBytes,
 };
 
 /** The text that Redis gets. A line `--include PATH` stands for that file. Comments would only make each pod larger. */
@@ -125,7 +146,7 @@ function scriptIn(path: string): string {
 
 /** The scripts as a module, because a bundle has no files beside it. */
 export function buildLuaScripts(): string {
-  const exports = Object.entries({ ...shared, ...ofTypeScript }).map(([name, path]) => {
+  const exports = Object.entries({ ...shared, ...ofClients, ...ofTypeScript }).map(([name, path]) => {
     return `/** ${path} */\nexport const ${name}Lua: string =\n  ${JSON.stringify(scriptIn(join(ROOT, path)))};\n`;
   });
   return ['// Made by npm run generate from the files that it names; do not edit.\n', ...exports].join('\n');
@@ -133,7 +154,16 @@ export function buildLuaScripts(): string {
 
 /** The scripts for the launcher, by their names in Python. */
 export function luaOfLauncher(): Readonly<Record<string, string>> {
-  const entries = Object.entries({ ...shared, ...ofLauncher }).map(([name, path]) => [
+  return byPythonNames({ ...shared, ...ofLauncher });
+}
+
+/** The scripts for `arpeggio_celery`, by their names in Python. */
+export function luaOfPackage(): Readonly<Record<string, string>> {
+  return byPythonNames({ ...ofClients, ...ofPackage });
+}
+
+function byPythonNames(paths: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+  const entries = Object.entries(paths).map(([name, path]) => [
     `${name.replaceAll(/[A-Z]/g, '_$&').toUpperCase()}_LUA`,
     scriptIn(join(ROOT, path)),
   ]);

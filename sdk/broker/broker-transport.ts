@@ -9,8 +9,9 @@ import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import type { BrokerOptions } from '../client-options.ts';
 import { readingOf } from '../stored-reading.ts';
 import type { Reading, Sending, Transport } from '../transport.ts';
-import { messageOf } from './client-message.ts';
+import { messageOf, type ClientMessage } from './client-message.ts';
 import { ClientRedis } from './client-redis.ts';
+import { DirectSender } from './direct-sender.ts';
 import { JoinedCalls } from '#io/redis/joined-calls.ts';
 import { RabbitSender } from './rabbit-sender.ts';
 import { RedisSender } from './redis-sender.ts';
@@ -40,6 +41,7 @@ class BrokerTransport implements Transport {
   readonly #notices: ResultNotices;
   readonly #rabbit: RabbitSender | undefined;
   readonly #sender: RabbitSender | RedisSender;
+  readonly #direct: DirectSender;
   readonly #reads = new JoinedCalls((ids) => this.#resultsRedis.explained(this.#store.read(ids)));
 
   constructor(connection: Connection, canvasQueue: string) {
@@ -57,11 +59,17 @@ class BrokerTransport implements Transport {
     this.#notices = new ResultNotices(openSubscriber);
     this.#rabbit = amqp && new RabbitSender(amqp, ca);
     this.#sender = this.#rabbit ?? new RedisSender(this.#brokerRedis, connection);
+    const servers = { rules: this.#brokerRedis, results: this.#resultsRedis };
+    this.#direct = new DirectSender({ connection, canvasQueue, ...servers, publish: (each) => this.#publish(each) });
   }
 
   async send(sending: Sending): Promise<void> {
     const facts = { canvasQueue: this.#canvasQueue, servesHighestFirst: this.#rabbit !== undefined, nowMs: Date.now() };
     const message = messageOf(sending, facts);
+    if (!message.isForOperator || !(await this.#direct.send(message))) await this.#publish(message);
+  }
+
+  async #publish(message: ClientMessage): Promise<void> {
     if (await this.#sender.publish(message)) return;
     throw new Error(
       message.isForOperator
@@ -81,6 +89,7 @@ class BrokerTransport implements Transport {
 
   /** The id is also marked in Redis, because a pool at zero has no worker that could hear the request. */
   async revoke(id: string, terminate: boolean): Promise<void> {
+    await this.#direct.cancel(id);
     await this.#brokerRedis.explained(this.#broker.revoke(new Set([id]), terminate));
     await this.#rabbit?.tell(revokeRequest([id], terminate));
   }

@@ -27,6 +27,7 @@ export interface MessageFacts {
 
 export interface ClientMessage extends Publication {
   readonly isForOperator: boolean;
+  readonly draft: Draft;
 }
 
 type Draft = Omit<TaskMessageDraft, 'deliveryTag'>;
@@ -37,8 +38,14 @@ export function messageOf(sending: Sending, facts: MessageFacts): ClientMessage 
   // By its parent the operator knows that a canvas may borrow the place of the run that waits for it.
   const parentId = (isForOperator ? runningTaskId() : undefined) ?? null;
   const headers = new Map([...encodeNamed(sending.trace ?? {}), ...(draft.headers ?? [])]);
-  const text = encodeTaskMessage({ ...draft, headers, parentId, deliveryTag: randomUUID(), origin: 'arpeggio-client' });
-  return { queue: draft.queue, priority: draft.priority ?? 0, text, isForOperator };
+  const whole = { ...draft, headers, parentId, deliveryTag: randomUUID(), origin: 'arpeggio-client' };
+  return {
+    queue: draft.queue,
+    priority: draft.priority ?? 0,
+    text: encodeTaskMessage(whole),
+    isForOperator,
+    draft: whole,
+  };
 }
 
 /** A single task that names its queue goes there, as in Celery. Only the operator knows where others go, and has the cache. */

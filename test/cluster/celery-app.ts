@@ -8,6 +8,7 @@ import {
   runCanvasOfSite,
   runNativeCanvases,
 } from '../../tools/demo/celery-app.ts';
+import { OPERATOR_NAMESPACE } from '../../tools/demo/install.ts';
 import { isAllAtZero, nothingSeen, observe } from '../../tools/demo/observation.ts';
 import { judge, promisesOfCeleryApp } from '../../tools/demo/promise.ts';
 import { watchWorkflows } from '../../tools/demo/run-examples.ts';
@@ -18,6 +19,8 @@ import { commandsIn } from '../support/page-commands.ts';
 import { buildPlugin } from '../support/plugin.ts';
 import { patiently, type EffectsLab } from './effects-lab.ts';
 import { openPlugin } from './plugin-visitor.ts';
+
+const OPERATOR = 'deployment/arpeggio-operator';
 
 /** The site's own canvas may end between two looks, so the bar is seen with one whose first task takes 20 seconds. */
 const SHOW_SLOW_CANVAS = `
@@ -30,13 +33,21 @@ while not shown or not shown[-1]["ready"]:
     time.sleep(0.2)
 print(json.dumps({"name": arpeggio_celery.workflow_name(result), "shown": shown}))`;
 
+const SEND_SMALL_RUNS = `
+import arpeggio_celery, json, web
+from celery import chord
+results = [chain(add.s(1, 2), mul.s(3), add.s(1))(), chord(add.s(n, n) for n in range(4))(xsum.s())]
+print(json.dumps({arpeggio_celery.workflow_name(result): result.get(timeout=120) for result in results}))`;
+
+/** Runs Python in the pod of the site, which knows the broker and nothing of Kubernetes. */
+async function pythonIn(lab: EffectsLab, source: string): Promise<string> {
+  const program = `from celery import chain\nfrom tasks import *\n${source}`;
+  return (await lab.kubectl('exec', 'deployment/site', '--', 'python', '-c', program)).trim();
+}
+
 /** `examples/celery-app`, whose tasks are not changed for Arpeggio. */
 export function testCeleryApp(lab: EffectsLab): void {
-  /** Runs Python in the pod of the site, which knows the broker and nothing of Kubernetes. */
-  async function python(source: string): Promise<string> {
-    const program = `from celery import chain\nfrom tasks import *\n${source}`;
-    return (await lab.kubectl('exec', 'deployment/site', '--', 'python', '-c', program)).trim();
-  }
+  const python = (source: string): Promise<string> => pythonIn(lab, source);
 
   beforeAll(() => applyCeleryApp(lab.stage.kubectl));
 
@@ -137,6 +148,52 @@ export function testCeleryPage(lab: EffectsLab): void {
     }
     expect(readFileSync(join(scratch, 'pools.yaml'), 'utf8')).toContain('routes: [tasks.train]');
     rmSync(scratch, { recursive: true });
+  });
+}
+
+/** Scales the operator to zero, which all namespaces notice. */
+export function testCeleryAppWithoutOperator(lab: EffectsLab): void {
+  const operator = (...words: string[]) => lab.stage.kubectl.run([...words, '-n', OPERATOR_NAMESPACE]);
+  const scaleOperator = (replicas: string) => operator('scale', OPERATOR, `--replicas=${replicas}`);
+  const keepWorkers = (minReplicas: number) =>
+    lab.kubectl(
+      'patch',
+      'workerpool',
+      'cpu',
+      '--type=merge',
+      '-p',
+      JSON.stringify({ spec: { autoscaling: { minReplicas } } }),
+    );
+
+  test('a chain and a chord finish, and the dashboard shows them when it returns', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    await keepWorkers(1);
+    await expect.poll(() => lab.queueStatus('default'), patiently).toMatchObject({ workers: 1 });
+    const replicas = await operator('get', OPERATOR, '-o', 'jsonpath={.spec.replicas}');
+    let results: Record<string, number>;
+    await scaleOperator('0');
+    try {
+      const pods = () => operator('get', 'pods', '-l', 'app.kubernetes.io/component=operator', '-o', 'name');
+      await expect.poll(pods, patiently).toBe('');
+      results = JSON.parse(await pythonIn(lab, SEND_SMALL_RUNS)) as typeof results;
+    } finally {
+      await scaleOperator(replicas);
+    }
+    expect(Object.values(results)).toEqual([10, 12]);
+
+    await operator('rollout', 'status', OPERATOR, '--timeout=5m');
+    await keepWorkers(0);
+    const visitor = await openPlugin(lab.stage.cluster, lab.stage.kubectl, lab.namespace, 'late-visitor');
+    onTestFinished(() => visitor.leave());
+    const page = await visitor.openDashboard('#/workflows');
+    for (const name of Object.keys(results))
+      await page
+        .getByRole('row')
+        .filter({ hasText: name })
+        .getByText('Succeeded')
+        .waitFor({ timeout: patiently.timeout });
   });
 }
 

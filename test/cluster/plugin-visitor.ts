@@ -16,12 +16,15 @@ export interface PluginVisitor {
   leave(): Promise<void>;
 }
 
-const ACCOUNT = 'visitor';
-
-export async function openPlugin(cluster: Cluster, kubectl: Kubectl, namespace: string): Promise<PluginVisitor> {
-  await kubectl.run(['create', 'serviceaccount', ACCOUNT, '-n', namespace]);
-  const binding = ['--clusterrole=edit', `--serviceaccount=${namespace}:${ACCOUNT}`];
-  await kubectl.run(['create', 'rolebinding', ACCOUNT, '-n', namespace, ...binding]);
+export async function openPlugin(
+  cluster: Cluster,
+  kubectl: Kubectl,
+  namespace: string,
+  account = 'visitor',
+): Promise<PluginVisitor> {
+  await kubectl.run(['create', 'serviceaccount', account, '-n', namespace]);
+  const binding = ['--clusterrole=edit', `--serviceaccount=${namespace}:${account}`];
+  await kubectl.run(['create', 'rolebinding', account, '-n', namespace, ...binding]);
   const path = [await buildPlugin(), dirname(process.execPath), dirname(cluster.kubectl), process.env['PATH']];
   const env = { ...process.env, KUBECONFIG: cluster.kubeconfigPath, PATH: path.join(delimiter) };
   const context = cluster.context === undefined ? [] : [`--context=${cluster.context}`];
@@ -42,7 +45,7 @@ export async function openPlugin(cluster: Cluster, kubectl: Kubectl, namespace: 
       return Buffer.concat(chunks).toString();
     },
     openDashboard: async (address) => {
-      forwarding = start(['dashboard', '--print', '--serviceaccount', ACCOUNT]);
+      forwarding = start(['dashboard', '--print', '--serviceaccount', account]);
       const ended = once(forwarding, 'exit').then(() => Promise.reject(new Error('there is no way to the dashboard')));
       const [said] = (await Promise.race([once(forwarding.stdout, 'data'), ended])) as [Buffer];
       ended.catch(() => undefined);

@@ -4,7 +4,7 @@ import { CELERY_NAMESPACE } from '../../tools/demo/celery-app.ts';
 import { endFullLevel } from '../../tools/cluster/teardown.ts';
 import { startRegistry, type Registry } from '../support/registry.ts';
 import { testBrokenReleases } from './broken-releases.ts';
-import { testCeleryApp, testCeleryAppAtRest, testCeleryPage } from './celery-app.ts';
+import { testCeleryApp, testCeleryAppAtRest, testCeleryAppWithoutOperator, testCeleryPage } from './celery-app.ts';
 import { testCeleryPoolFields } from './celery-pool-fields.ts';
 import { testDeduplication } from './deduplication.ts';
 import { EffectsLab } from './effects-lab.ts';
@@ -119,7 +119,8 @@ withArpeggio('on both nodes', () => {
   lane('the manual', () => testCeleryPage(celeryApp));
 });
 
-// Every namespace notices this, so nothing runs beside it.
+// Every namespace notices these, so nothing runs beside them.
+withArpeggio('while the operator is scaled to zero', () => testCeleryAppWithoutOperator(celeryApp));
 withArpeggio('when the operator is killed', () => testKilledOperator(tidyLabOf('new-leader')));
 
 withArpeggio('in the end', () => testCeleryAppAtRest(celeryApp));

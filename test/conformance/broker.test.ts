@@ -132,7 +132,8 @@ describe("kombu's books", () => {
     expect(await own.pexpiretime(`arp:w:${consumer.incarnation}`)).toBeGreaterThan(beforeMs + 9_000);
     await lease.renew({ ...text, room: 1 }, []);
     const { leases } = await readBrokerDepths(own, '', { queues: [], podUids: ['books-books4'] });
-    expect(leases).toEqual([{ podUid: 'books-books4', slots: 2, busy: 2, room: 1, canRest: true, keyRulesVersion: 2 }]);
+    const abilities = { canRest: true, keyRulesVersion: 2, continuesCanvases: true };
+    expect(leases).toEqual([{ podUid: 'books-books4', slots: 2, busy: 2, room: 1, ...abilities }]);
   });
 
   test('a lease raises the counter of its pod when the server lost it, and never lowers it', async () => {

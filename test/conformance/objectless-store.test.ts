@@ -10,15 +10,14 @@ import {
   type ObjectlessWrite,
   type Shelf,
 } from '#io/objectless/objectless-store.ts';
-import { parseRun } from '#io/objectless/objectless-text.ts';
-import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
-import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
-import { readHeld } from '#io/runs/redis/read-held.ts';
-import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
+import { objectlessKey, RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
+import { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';
+import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
+import { RunKeys } from '#io/runs/run-keys.ts';
+import { RecordWriter, resultKeysOf } from '#io/sent-canvases/redis/record-writer.ts';
+import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
-import { releasedScripts } from '../support/released-objectless.ts';
-import { changeOf, endOf, messageTo, nextWrite, recordOf, smallRunOf, uidOf, writeSmall } from './small-run-records.ts';
-import { smallRunSuite, type SmallPlace } from './small-run-suite.ts';
+import { recordSuite, type RecordPlace } from './record-suite.ts';
 
 const redis = redisOfFile();
 const inRedis = (namespaceUid: string = randomUUID()): ObjectlessStore =>
@@ -131,116 +130,40 @@ test('the keys of a dropped run expire soon, and those of the store only while n
   expect(await client.ttl('app*:arp:objectless:shop:main:heads')).toBe(-1);
 });
 
-/** Small runs have keys beside those of their store, so each place has a prefix of its own. */
-function smallInRedis() {
-  const [client, queue] = [redis.client(), randomUUID()];
-  const prefix = `${queue}*:`;
-  const storeOf = (connection: string) =>
-    new RedisObjectlessStore({ client, prefix, namespaceUid: 'shop', connection });
-  const waiting = async () => (await client.lrange(queue, 0, -1)).toReversed();
-  const runs = new RedisRunStore({ client, prefix });
+function recordsInMemory(): RecordPlace {
+  const [results, runs, chords] = [new Map<string, string>(), new Set<string>(), new MemoryChordCounter()];
+  const store = new MemoryObjectlessStore({
+    nowMs: Date.now,
+    results,
+    hasRun: (uid) => runs.has(uid),
+    expectChord: (id, reports) => void chords.expect(id, reports),
+  });
   return {
-    client,
-    prefix,
-    start: `${prefix}arp:objectless:shop:main:`,
-    store: storeOf('main'),
-    storeOf,
-    runs,
-    queue,
-    waiting,
+    store,
+    chords,
+    claims: store.records,
+    addAsClient: (record) => store.records.add(record, 'canvases'),
+    setResult: (id, text) => Promise.resolve(results.set(id, text)),
+    hasResult: (id) => Promise.resolve(results.has(id)),
+    beginRun: (uid) => Promise.resolve(runs.add(uid)),
   };
 }
 
-function smallInMemory(): SmallPlace {
-  const pushed: string[] = [];
-  const around = { nowMs: Date.now, push: (_: unknown, message: string) => void pushed.push(message) };
-  const runs = new MemoryRunStore(around);
+/** Records have keys beside those of their store, so each place has a prefix of its own. */
+function recordsInRedis(): RecordPlace {
+  const [client, prefix] = [redis.client(), `${randomUUID()}*:`];
+  const place = { client, prefix, namespaceUid: 'shop', connection: 'main' };
+  const writer = new RecordWriter({ client, prefix, indexPrefix: objectlessKey(place, '') }, 'canvases');
   return {
-    store: new MemoryObjectlessStore({ ...around, runs }),
-    runs,
-    queue: 'q',
-    waiting: () => Promise.resolve(pushed),
+    store: new RedisObjectlessStore(place),
+    chords: new RedisChordCounter(client, prefix),
+    claims: new RedisStepClaims(client, prefix),
+    addAsClient: (record) => writer.add(record),
+    setResult: (id, text) => client.set(resultKeysOf(prefix) + id, text),
+    hasResult: async (id) => (await client.exists(resultKeysOf(prefix) + id)) === 1,
+    beginRun: (uid) => client.set(new RunKeys(prefix).head(uid), ''),
   };
 }
 
-describe('small runs in memory', () => smallRunSuite(smallInMemory));
-
-describe('small runs in Redis', () => {
-  smallRunSuite(smallInRedis);
-
-  test('a queue that refuses messages names its runs, and nothing is written', async () => {
-    const { client, store, queue, waiting } = smallInRedis();
-    await client.set(`${queue}-text`, 'no list');
-    await writeSmall(store, { adds: ['a', 'b', 'c'].map((name) => recordOf(name)) });
-    const changes = Object.entries({ a: queue, b: `${queue}-text`, c: `${queue}-text` }).map(([name, to]) =>
-      changeOf(name, 1, messageTo(to, name)),
-    );
-    const made = await nextWrite(store, { changes, adds: [recordOf('d')] });
-    expect(await store.writeSmall(made)).toEqual({ is: 'Unsendable', names: new Set(['b', 'c']) });
-    expect([await store.readSmall(['a', 'd']), await waiting()]).toEqual([[recordOf('a'), undefined], []]);
-    expect(await store.writeSmall({ ...made, changes: changes.slice(0, 1) })).toEqual({
-      is: 'Written',
-      adds: ['Added'],
-    });
-    expect(await waiting()).toEqual(['a']);
-  });
-
-  test('messages that go first are taken before those that wait, in their own order', async () => {
-    const { store, queue, waiting } = smallInRedis();
-    await writeSmall(store, { adds: [recordOf('a')] });
-    const first = ['2', '3'].map((text) => ({ ...messageTo(queue, text), goesFirst: true }));
-    await writeSmall(store, { changes: [changeOf('a', 1, messageTo(queue, '1'), ...first)] });
-    expect(await waiting()).toEqual(['2', '3', '1']);
-  });
-
-  test('pools see the tasks that the small runs of all connections hold back', async () => {
-    const { client, prefix, store, storeOf } = smallInRedis();
-    await writeSmall(store, {
-      ledger: [
-        ['x', 4],
-        ['y', 1],
-      ],
-    });
-    await writeSmall(storeOf('other'), { ledger: [['x', 3]] });
-    await writeSmall(store, { ledger: [['y', 0]] });
-    expect([...(await readHeld(client, prefix, ['x', 'y'])).values()]).toEqual([7, 0]);
-  });
-
-  test('no key expires while a run is live, and all do afterwards with no bytes left', async () => {
-    const { client, prefix, start, store } = smallInRedis();
-    const keys = (pattern: string) => client.keys(`${pattern.replace('*', '\\*')}*`);
-    const lives = async (pattern: string) => Promise.all((await keys(pattern)).map((key) => client.ttl(key)));
-    await writeSmall(store, { adds: [recordOf('a', { apart: 'hidden' }), recordOf('b')] });
-    await writeSmall(store, { ends: [endOf('a')] });
-    await store.trim({ ...roomy, succeeded: 0 });
-    await store.removeApart(uidOf('a'));
-    await store.trim(roomy);
-    expect(new Set(await lives(start))).toEqual(new Set([-1]));
-    await write(
-      store,
-      2,
-      { is: 'TakeOver', run: smallRunOf('b'), state: recordOf('b').state },
-      { is: 'Remove', name: 'b' },
-    );
-    await store.trim(roomy);
-    expect(await client.get(`${start}bytes`)).toBe('0');
-    expect(Math.min(...(await lives(prefix)))).toBeGreaterThan(0);
-    await writeSmall(store, { adds: [recordOf('c')] });
-    expect(new Set(await lives(start))).toEqual(new Set([-1]));
-  });
-
-  test('the released operator leaves live ones whole, and the next leader keeps them from expiring', async () => {
-    const { client, start, store } = smallInRedis();
-    const released = releasedScripts(client, start);
-    await writeSmall(store, { adds: [recordOf('live'), recordOf('ended')] });
-    await writeSmall(store, { ends: [endOf('ended', { isOwed: true })] });
-    expect(parseRun(await client.hget(`${start}heads`, 'live'))).toBeUndefined();
-    expect([await released.add('live'), await released.trim()]).toEqual([[0], 1]);
-    expect(await client.ttl(`${start}heads`)).toBeGreaterThan(86_400);
-    await writeSmall(store, { from: undefined });
-    expect([await client.ttl(`${start}heads`), await store.readSmall(['live'])]).toEqual([-1, [recordOf('live')]]);
-    expect([await store.read('ended'), (await store.look()).owed]).toEqual([undefined, ['ended']]);
-    await write(store, 6, { is: 'Remove', name: 'ended' }, { is: 'Remove', name: 'live' });
-    expect([(await store.look()).owed, await client.get(`${start}bytes`)]).toEqual([[], '0']);
-  });
-});
+describe('records of worker-driven runs in memory', () => recordSuite(recordsInMemory));
+describe('records of worker-driven runs in Redis', () => recordSuite(recordsInRedis));

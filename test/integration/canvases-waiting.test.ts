@@ -7,6 +7,7 @@ import { conditionOf, type QueueSeen } from '#core/why/why.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
+import { siteIn } from '../support/canvas-site.ts';
 import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
@@ -38,6 +39,7 @@ beforeAll(async () => {
   await space.create('TaskQueue', 'quorum', { queueType: 'quorum', canvases: { maxRunning: 1 } });
   transport = openAmqp({ address: rabbit.address, name: 'test' });
   operator = await operate();
+  await (await siteIn(lab, 'site', redis.client())).letWorkersDrive('default', 'nobody');
   const env = { ARPEGGIO_RESULTS_URL: redis.url(1) };
   workerOnRabbit = await lab.startWorker({ url: rabbit.url, podUid: 'rabbit', concurrency: 8, env });
   await until('the queues are made', 60_000, async () => (await transport.waiting(['classic', 'quorum'])).size === 2);
@@ -51,7 +53,7 @@ afterAll(async () => {
 
 const call = (gate: string, options = {}) => ({ task: 'gate', args: [gate], options });
 /** Too long for a small run. */
-const long = (gate: string, bytes = 20_000, options = {}) => ({
+const long = (gate: string, bytes = 50_000, options = {}) => ({
   task: 'gate',
   args: ['x'.repeat(bytes), gate],
   options,
@@ -133,7 +135,7 @@ test('small canvases and inner ones begin while the messages of other runs fill 
   await send(long('filling'));
   await lab.untilCalled('filling');
   // Only the message has to be long.
-  const padded = JSON.stringify(long('open', 20_000, { queue: 'nobody' })) + ' '.repeat(300_000);
+  const padded = JSON.stringify(long('open', 50_000, { queue: 'nobody' })) + ' '.repeat(270_000);
   for (let count = 0; count < 79; count += 1) await send(padded);
   await expect.poll(() => redis.client().llen('heavy')).toBe(0);
   await untilState(await send(call('open')), 'SUCCESS');

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
@@ -14,6 +15,7 @@ import { openTestNamespace } from '../support/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
+import { allowDirectSending } from '../support/worker-driven-pool.ts';
 
 const app = fileURLToPath(new URL('celery/observed.py', import.meta.url));
 const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
@@ -28,7 +30,7 @@ const redis = redisOfFile();
 let cluster: BorrowedCluster;
 let operator: RunningOperator;
 let worker: BoundProcess;
-let pairs: readonly (readonly [native: Observed, installed: Observed])[];
+let runs: readonly Readonly<Record<'native' | 'installed' | 'direct', Observed>>[];
 
 beforeAll(async () => {
   const servers = { app, redisUrl: redis.url(0) };
@@ -42,6 +44,7 @@ beforeAll(async () => {
   await space.create('TaskQueue', 'default', { queueName: 'celery' });
   await space.create('TaskQueue', 'large', { queueName: 'big' });
   await space.create('TaskQueue', 'workflows', { canvases: { maxRunning: count } });
+  await space.create('TaskQueue', 'small', { canvases: { workflowAfter: '1h' } });
   const settings = { canvasQueue: 'workflows' };
   worker = await startLaunched({ ...servers, podUid: 'pod', queues: ['celery', 'big'], settings });
   const client = redis.client({ db: 0 });
@@ -56,10 +59,18 @@ print(json.dumps(send_all('installed', canvases, ${seed}, arpeggio_celery.workfl
       const status = await space.workflowStatus(name).catch(() => undefined);
       return status?.finishedAt !== undefined;
     });
-  pairs = (await python(`
+  await allowDirectSending(space, ['default', 'large'], client);
+  await python(`
+import arpeggio_celery
+arpeggio_celery.install(app, queue='small')
+print(json.dumps(send_all('direct', canvases, ${seed}, arpeggio_celery.workflow_name)))`);
+  const { indexPrefix } = JSON.parse((await client.hget('arp:traffic:direct:small', 'rule')) ?? '') as DirectRule;
+  const unfinished = ['small', `${indexPrefix}driven`, `${indexPrefix}Live`];
+  await until('the runs without an object end', 300_000, async () => (await client.exists(unfinished)) === 0);
+  runs = (await python(`
 wait_until_idle()
-both = lambda index: [Observer(f'{way}-{index}').observed() for way in ('native', 'installed')]
-print(json.dumps([both(index) for index in range(len(canvases))]))`)) as typeof pairs;
+ways = lambda index: {way: Observer(f'{way}-{index}').observed() for way in ('native', 'installed', 'direct')}
+print(json.dumps([ways(index) for index in range(len(canvases))]))`)) as typeof runs;
 }, 900_000);
 
 afterAll(async () => {
@@ -70,17 +81,22 @@ afterAll(async () => {
 
 describe(`${count} random canvases with random task classes, hooks and options (seed ${seed})`, () => {
   test('go through Arpeggio, unless they opt out or a hook needs Celery', () => {
-    const others = pairs.filter(([, { mayBeNative }]) => !mayBeNative);
+    const others = runs.filter(({ installed }) => !installed.mayBeNative);
     expect(others.length).toBeGreaterThan(count / 2);
     expect(others.length).toBeLessThan(count);
-    expect(others.filter(([, { workflow }]) => workflow === null).map(([{ traits }]) => traits)).toEqual([]);
+    const natives = others.filter(({ installed, direct }) => installed.workflow === null || direct.workflow === null);
+    expect(natives.map(({ native }) => native.traits)).toEqual([]);
+    expect(others.filter(({ direct }) => direct.isWorkerDriven).length).toBeGreaterThan(count / 8);
   });
 
-  test('show the app the same with arpeggio_celery as without it', () => {
+  test.each([
+    ['as Workflows', 'installed'],
+    ['with workflowAfter, where workers drive the small ones', 'direct'],
+  ] as const)('show the app the same as without arpeggio_celery, %s', (_, way) => {
     const lines = canvases.flatMap((canvas, i) => {
-      const [native, installed] = pairs[i]!;
+      const { native, [way]: ours } = runs[i]!;
       expect(native.facts['canvas raised']).toBeNull();
-      return unnamedDifferences(canvas, native, installed).map((each) => `${shown(canvas)}: ${each}`);
+      return unnamedDifferences(canvas, native, ours).map((each) => `${shown(canvas)}: ${each}`);
     });
     expect(lines.toSorted((one, other) => one.length - other.length)).toEqual([]);
   });

@@ -13,12 +13,13 @@ import { NEWEST_PYTHON, OLDEST_PYTHON } from '../support/python-interpreters.ts'
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
+import { allowDirectSending } from '../support/worker-driven-pool.ts';
 
 const app = fileURLToPath(new URL('celery/installed.py', import.meta.url));
 const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
 
 const redis = redisOfFile();
-const rabbit = rabbitOfFile();
+const rabbits = { 'the engine': rabbitOfFile(), workers: rabbitOfFile() };
 let cluster: BorrowedCluster;
 let operator: RunningOperator;
 
@@ -32,14 +33,18 @@ afterAll(async () => {
 });
 
 describe.each([
-  { broker: 'Redis', db: 0, release: '5.7.0', pythonVersion: NEWEST_PYTHON },
-  { broker: 'RabbitMQ', db: 1, release: '5.2.7', pythonVersion: OLDEST_PYTHON },
-] as const)('an app with arpeggio_celery, on $broker with Celery $release on Python $pythonVersion', (row) => {
+  { driver: 'the engine', broker: 'Redis', db: 0, release: '5.7.0', pythonVersion: NEWEST_PYTHON },
+  { driver: 'the engine', broker: 'RabbitMQ', db: 1, release: '5.2.7', pythonVersion: OLDEST_PYTHON },
+  { driver: 'workers', broker: 'Redis', db: 2, release: '5.2.7', pythonVersion: OLDEST_PYTHON },
+  { driver: 'workers', broker: 'RabbitMQ', db: 3, release: '5.7.0', pythonVersion: NEWEST_PYTHON },
+] as const)('arpeggio_celery, driven by $driver, on $broker with Celery $release on Python $pythonVersion', (row) => {
   const { broker, db, release, pythonVersion } = row;
+  const isWorkerDriven = row.driver === 'workers';
+  const testOfEngine = test.skipIf(isWorkerDriven);
   let worker: BoundProcess;
   const servers = (): CeleryOptions => ({
     ...{ app, release, pythonVersion, redisUrl: redis.url(db) },
-    amqpUrl: broker === 'Redis' ? undefined : rabbit.url,
+    amqpUrl: broker === 'Redis' ? undefined : rabbits[row.driver].url,
   });
 
   beforeAll(async () => {
@@ -48,11 +53,12 @@ describe.each([
     await space.create('TaskQueue', 'default', { queueName: 'celery' });
     await space.create('TaskQueue', 'large', { queueName: 'big' });
     await space.create('TaskQueue', 'unserved', {});
-    await space.create('TaskQueue', 'workflows', { canvases: {} });
+    await space.create('TaskQueue', 'workflows', { canvases: isWorkerDriven ? { workflowAfter: '1h' } : {} });
     const settings = { canvasQueue: 'workflows' };
     worker = await startLaunched({ ...servers(), podUid: 'pod', queues: ['celery', 'big'], concurrency: 2, settings });
     const client = redis.client({ db });
     await until('the queue for canvases is marked', 90_000, async () => (await client.keys('*arp:traffic')).length > 0);
+    if (isWorkerDriven) await allowDirectSending(space, ['default', 'large', 'unserved'], client);
   });
   afterAll(() => worker.stop());
 
@@ -84,7 +90,8 @@ show([values, *(each.get(timeout=100) for each in shapes)])`);
 def name_tenant(headers, **_):
     headers['tenant'] = 'acme'
 show((context.s() | context.s(size=1))().get(timeout=100))`);
-    expect(shown).toEqual([['ann', 'acme', 'celery'], 'ann', 'acme', 'big']);
+    // As in Celery, a worker calls its own receivers when it sends a step.
+    expect(shown).toEqual([['ann', 'acme', 'celery'], 'ann', isWorkerDriven ? null : 'acme', 'big']);
   });
 
   test('a later step keeps the progress that an earlier one wrote under its id', async () => {
@@ -124,7 +131,9 @@ show([*states, is_marked, app.AsyncResult(begun.id).get(timeout=100)])`);
     const shown = await python(`
 last = (later_ids.s() | echo.s() | echo.s())()
 joined = (later_ids.s() | chord([echo.s(), echo.s()], echo.s()))()
-show([last.get(timeout=100) == [last.id, last.parent.id], joined.get(timeout=100)[0] == [joined.id, joined.parent.id]])`);
+# In Celery's own chain, a chord is one step with the id of its header.
+of_chord = [joined.parent.id] if ${isWorkerDriven ? 'True' : 'False'} else [joined.id, joined.parent.id]
+show([last.get(timeout=100) == [last.id, last.parent.id], joined.get(timeout=100)[0] == of_chord])`);
     expect(shown).toEqual([true, true]);
   });
 
@@ -177,7 +186,7 @@ show([calls(), calls(arpeggio=False)])`)) as boolean[][];
     expect([ours, native]).toEqual([Array(6).fill(true), Array(6).fill(true)]);
   });
 
-  test('get() reads the steps of a chain together, unless the app has its own way to read', async () => {
+  testOfEngine('get() reads the steps of a chain together, unless the app has its own way to read', async () => {
     const shown = await python(`
 def ended_chain(first):
     result = (first | echo.s() | echo.s())()
@@ -197,8 +206,10 @@ show([*found, other.get(timeout=60)])`);
     expect(shown).toEqual([1, 1, ['MGET'], 'the error of the first step', 'own']);
   });
 
-  test.runIf(broker === 'Redis')('one client of Redis sends all canvases, until kombu replaces its pool', async () => {
-    const shown = await python(`
+  test.runIf(broker === 'Redis' && !isWorkerDriven)(
+    'one client of Redis sends all canvases, until kombu replaces its pool',
+    async () => {
+      const shown = await python(`
 with app.producer_or_acquire() as producer:
     def client():
         (echo.s(1) | echo.s()).apply_async(producer=producer)
@@ -207,10 +218,11 @@ with app.producer_or_acquire() as producer:
     first, second = client(), client()
     producer.channel._disconnect_pools()
     show([first is second, client().connection_pool is producer.channel.pool])`);
-    expect(shown).toEqual([true, true]);
-  });
+      expect(shown).toEqual([true, true]);
+    },
+  );
 
-  test('what the operator stores expires as the app says, also never', async () => {
+  testOfEngine('what the operator stores expires as the app says, also never', async () => {
     const shown = await python(`
 lives = lambda result: ended(result) and notes.ttl(app.backend.get_key_for_task(result.id))
 found = []
@@ -226,6 +238,13 @@ show([[400 < each <= 600 for each in found[0]], [each if each < 0 else 'a day' f
     ]);
   });
 
+  test.runIf(isWorkerDriven)('the id of a canvas that was sent without the package gets its outcome', async () => {
+    const shown = await python(`
+good, bad = (app.send_task('arpeggio.run', [invert.s(n) | echo.s()], queue='workflows') for n in (2, 0))
+show([good.get(timeout=100), [each.get(timeout=100) for each in good.children], repr(bad.get(timeout=100, propagate=False))])`);
+    expect(shown).toEqual([0.5, [0.5, 0.5], expect.stringContaining('ZeroDivisionError')]);
+  });
+
   test('a result of some megabytes passes between steps', async () => {
     expect(await python('show((text.s(3_000_000) | length.s())().get(timeout=100))')).toBe(3_000_000);
   });
@@ -238,7 +257,7 @@ show(ended(result.parent))`);
     expect(shown).toEqual(['REVOKED']);
   });
 
-  test('a canvas that is refused ends all its ids with the reason', async () => {
+  testOfEngine('a canvas that is refused ends all its ids with the reason', async () => {
     const shown = await python(`
 result = (echo.s(1) | echo.s()).apply_async(arpeggio={'dead_line': 5})
 show([ended(result), str(result.result)])`);
@@ -257,8 +276,10 @@ show([root.id, name, first, *(app.AsyncResult(id).get(timeout=100) for id in (fi
     ]);
   });
 
-  test('a canvas runs natively if it opts out, or if no TaskQueue reads its queue, which is said once', async () => {
-    const shown = await python(`
+  testOfEngine(
+    'a canvas runs natively if it opts out, or if no TaskQueue reads its queue, which is said once',
+    async () => {
+      const shown = await python(`
 import logging.handlers
 log = logging.handlers.BufferingHandler(10)
 logging.getLogger('arpeggio_celery').addHandler(log)
@@ -267,9 +288,36 @@ results = [canvas().set(arpeggio=False)()]
 arpeggio_celery.install(app, queue='nobody')
 results += [canvas()(), canvas()()]
 show([[[each.get(timeout=100), arpeggio_celery.workflow_name(each)] for each in results], [each.getMessage() for each in log.buffer]])`);
-    expect(shown).toEqual([
-      Array.from({ length: 3 }, () => [[1, 1], null]),
-      [expect.stringContaining('no TaskQueue takes canvases from the queue nobody')],
-    ]);
-  });
+      expect(shown).toEqual([
+        Array.from({ length: 3 }, () => [[1, 1], null]),
+        [expect.stringContaining('no TaskQueue takes canvases from the queue nobody')],
+      ]);
+    },
+  );
+
+  test.runIf(isWorkerDriven)(
+    'canvases finish while no operator runs, and its audit leaves the results of Celery',
+    async () => {
+      const client = redis.client({ db });
+      const results = async (): Promise<readonly string[]> => client.keys('celery-task-meta-*');
+      await operator.stop();
+      const before = new Set(await results());
+      let shown: unknown;
+      try {
+        shown = await python(`
+kept = (echo.s(1) | echo.s() | echo.s())()
+joined = chord([echo.s(1), echo.s(2)], echo.s())()
+unkept = chain(echo.s(3).set(ignore_result=True), echo.s().set(ignore_result=True))()
+ids = [kept.id, kept.parent.id, kept.parent.parent.id, joined.id, *(each.id for each in joined.parent.results)]
+show([[each.get(timeout=100) for each in (kept, joined, unkept)], ids])`);
+      } finally {
+        operator = await startTestOperator(cluster.chart);
+      }
+      const [values, ids] = shown as [unknown, string[]];
+      expect(values).toEqual([1, [1, 2], 3]);
+      const added = async (): Promise<readonly string[]> =>
+        (await results()).filter((key) => !before.has(key)).toSorted();
+      await expect.poll(added, { timeout: 90_000 }).toEqual(ids.map((id) => `celery-task-meta-${id}`).toSorted());
+    },
+  );
 });

@@ -149,6 +149,7 @@ describe.concurrent('a queue with rules by key', () => {
   test('lets a small run pass those of a loud key', async () => {
     await openQueue('small', mutex);
     const site = await siteIn(lab, namespace, redis);
+    await site.letWorkersDrive('small');
     const runOf = (key: string, gate: string) => {
       const task = { task: 'gate', args: [key, gate], immutable: true, options: { queue: 'small' } };
       return chain(task, task);

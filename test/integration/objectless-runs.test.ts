@@ -3,9 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import { controlExchange, encodeControlRequest, revokeRequest } from '#core/celery/control-message.ts';
 import { objectlessAnnotation } from '#core/resources/objectless-run.ts';
-import type { Workflow } from '#core/resources/workflow.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
-import { parseSmallState, storedRunOf } from '#io/objectless/small-state.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { digestOf } from '#operator/controllers/workflow/workflow-plan.ts';
@@ -32,6 +30,7 @@ beforeAll(async () => {
   await lab.space.create('TaskQueue', 'curious', { canvases: { workflowAfter: '1s' } });
   site = await siteIn(lab, 'site', redis.client());
   operator = await operate();
+  await site.letWorkersDrive('default', 'nobody');
   lab.open('open');
 });
 
@@ -146,11 +145,11 @@ test('a canvas that is too large for an object gets an abridged one at once, and
   operator = await operate();
   lab.open('large');
   await site.untilEnd(id, 'SUCCESS');
-  expect([lab.calls('large').length, (await site.store.apartUids()).length]).toEqual([1, 1]);
+  expect([lab.calls('large').length, (await site.stored.apartUids()).length]).toEqual([1, 1]);
   await lab.delete(nameOf(id));
   await operator.stop();
   operator = await operate();
-  await expect.poll(() => site.store.apartUids()).toEqual([]);
+  await expect.poll(() => site.stored.apartUids()).toEqual([]);
 });
 
 test('hidden arguments reach the retry under the next leader, and nothing that a viewer reads', async () => {
@@ -199,8 +198,8 @@ test('the next leader completes a hand-over, and no other Workflow gets the run'
   const run = await site.store.read(nameOf(id));
   if (run === undefined) throw new Error('the run is not stored');
   const wanted = { ...run, objectless: { ...run.objectless, isWanted: true } };
-  const from = (await site.store.look()).revision;
-  await site.store.write({ from, to: 'crashed', nowMs: Date.now(), writes: [{ is: 'Change', run: wanted }] });
+  const from = (await site.stored.look()).revision;
+  await site.stored.write({ from, to: 'crashed', nowMs: Date.now(), writes: [{ is: 'Change', run: wanted }] });
   const annotations = { ...run.metadata.annotations, [objectlessAnnotation]: `arpeggio/${run.metadata.uid}` };
   const object = {
     apiVersion: run.apiVersion,
@@ -219,13 +218,14 @@ test('the next leader completes a hand-over, and no other Workflow gets the run'
   expect([lab.calls('halfway').length, (await other.workflowStatus(nameOf(id))).runUid]).toEqual([1, undefined]);
 });
 
-test('the next leader completes the hand-over of a small run that the run store has already', async () => {
+test('the next leader completes the takeover of a worker-driven run that the run store has already', async () => {
   const id = await site.send(chain(call('gate', 'between'), call('gate', 'after-between')));
   await lab.untilCalled('between');
   await operator.stop();
-  const [{ uid = '', state = '' } = {}] = await site.store.readSmall([nameOf(id)]);
-  const { metadata, spec } = (await site.store.read(nameOf(id)))!;
-  const stored = storedRunOf(parseSmallState(state)!, { uid, digest: digestOf({ metadata, spec } as Workflow) });
+  const run = (await site.store.read(nameOf(id)))!;
+  const [{ uid }, state] = [run.metadata, (await site.store.readState(run))!];
+  await site.stored.records.freeze(nameOf(id), JSON.stringify({ spec: run.spec }));
+  const stored = { ...state, head: { ...state.head, digest: digestOf(run) } };
   const [runs, run48] = [new RedisRunStore({ client: site.client, prefix: '' }), run48Of(uid)];
   const fence = await runs.takeShard(shardOf(run48));
   expect(await runs.restore({ uid, run48 }, { ...stored, fence })).toMatchObject({ ok: true });
@@ -280,7 +280,9 @@ test('runs get their Workflows when the last TaskQueue goes, and end when their 
     const space = await openTestNamespace(lab.cluster.api, namespace, redis.url(db));
     await space.create('TaskQueue', 'default', {});
     await space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
+    await space.create('WorkerPool', 'default', { queues: ['default'], replicas: 0 });
     const there = await siteIn(lab, namespace, redis.client({ db }));
+    await there.letWorkersDrive('default');
     const ids = await Promise.all(runKinds.map((kind) => there.send(call('gate', 'open'), { kind })));
     await expect.poll(() => there.client.llen('default')).toBe(2);
     expect(await Promise.all(ids.map(there.kindOf))).toEqual(runKinds);
@@ -303,7 +305,7 @@ test('runs get their Workflows when the last TaskQueue goes, and end when their 
   await lab.cluster.api.expect('DELETE', '/api/v1/namespaces/going');
   await lab.cluster.api.expect('DELETE', `${group}/namespaces/going/taskqueues`);
   for (const id of going.ids) await going.untilEnd(id, 'REVOKED');
-  await expect.poll(async () => [await going.client.keys('arp:runs:*'), await going.store.uids()]).toEqual([[], []]);
+  await expect.poll(async () => [await going.client.keys('arp:runs:*'), await going.stored.uids()]).toEqual([[], []]);
   const freed = { metadata: { finalizers: null } };
   await lab.cluster.api.call(
     'PATCH',
@@ -333,7 +335,7 @@ test('on RabbitMQ each canvas runs once while the leader changes', async () => {
     await transport.publish(texts.map((text) => ({ queue: 'patient', priority: 0, text })));
     await lab.untilCalled('rabbit');
     await expect.poll(async () => (await there.store.counts()).Live).toBe(20);
-    expect(new Set(await Promise.all(ids.map(there.kindOf)))).toEqual(new Set([...runKinds, undefined]));
+    expect(new Set(await Promise.all(ids.map(there.kindOf)))).toEqual(new Set(['usual', undefined]));
     lab.open('rabbit');
     await operator.stop();
     operator = await operate();

@@ -21,8 +21,7 @@ import { openWorkflowLab, type WorkflowLab } from '../support/workflow-lab.ts';
 const patiently = { timeout: 90_000, interval: 250 };
 const names = ['a', 'b'];
 
-describe.each(releasesSince(3))('the operator of $version', ({ commit, format }) => {
-  const hasSmallRuns = format >= 4;
+describe.each(releasesSince(3))('the operator of $version', ({ commit }) => {
   let program: UnpackedProgram;
   let lab: WorkflowLab;
   let spaces: readonly TestNamespace[];
@@ -102,45 +101,33 @@ describe.each(releasesSince(3))('the operator of $version', ({ commit, format })
   });
 
   test('leaves a run without an object to this one', async () => {
-    expect(await site.kindOf(sentId)).toBe(hasSmallRuns ? 'small' : 'usual');
+    await expect.poll(() => site.kindOf(sentId)).toBe('usual');
     lab.open('sent');
     await site.untilEnd(sentId, 'SUCCESS');
     expect(lab.calls('sent')).toHaveLength(2);
   });
 
-  if (hasSmallRuns)
-    test('ends the small runs of this one after a rollback', async () => {
-      const id = await site.send(chainOf(call('gate', 'meanwhile'), call('gate', 'afterwards')));
-      await lab.untilCalled('meanwhile');
-      await today?.stop();
-      startReleased();
-      for (const gate of ['meanwhile', 'afterwards']) lab.open(gate);
-      await expect.poll(() => site.hasEndedSmall(id), patiently).toBe(true);
-      await site.untilEnd(id, 'SUCCESS');
-      expect(released.output()).not.toContain('"level":"error"');
-      expect([lab.calls('meanwhile').length, lab.calls('afterwards').length]).toEqual([1, 1]);
-    });
-  else
-    test('leaves small runs alone after a rollback, and they go on after the next upgrade', async () => {
-      const ends = await site.send(chainOf(call('gate', 'meanwhile'), call('gate', 'afterwards')));
-      const queued = await site.send(call('gate', 'sent', { queue: 'nobody' }));
-      await lab.untilCalled('meanwhile');
-      await expect.poll(() => site.client.llen('nobody')).toBe(1);
-      await today?.stop();
-      // Its sweep shows that the released one has searched for forgotten runs.
-      const registry = new RunKeys('').registry(0);
-      await site.client.hset(registry, '000000000001', '00000000-0001-4000-8000-000000000000');
-      startReleased();
-      await expect.poll(() => site.client.hexists(registry, '000000000001'), patiently).toBe(0);
-      for (const gate of ['meanwhile', 'afterwards']) lab.open(gate);
-      await site.untilEnd(await site.send(call('gate', 'sent')), 'SUCCESS');
-      await released.stop(90_000);
-      expect(released.output()).not.toContain('"level":"error"');
-      expect([await site.client.llen('nobody'), lab.calls('afterwards')]).toEqual([1, []]);
+  test('lets workers finish their runs after a rollback, which the next upgrade then finds', async () => {
+    await site.letWorkersDrive('default', 'nobody');
+    const ends = await site.send(chainOf(call('gate', 'meanwhile'), call('gate', 'afterwards')));
+    const queued = await site.send(call('gate', 'sent', { queue: 'nobody' }));
+    await lab.untilCalled('meanwhile');
+    await expect.poll(() => site.client.llen('nobody')).toBe(1);
+    await today?.stop();
+    // Its sweep shows that the released one has searched for forgotten runs.
+    const registry = new RunKeys('').registry(0);
+    await site.client.hset(registry, '000000000001', '00000000-0001-4000-8000-000000000000');
+    startReleased();
+    await expect.poll(() => site.client.hexists(registry, '000000000001'), patiently).toBe(0);
+    for (const gate of ['meanwhile', 'afterwards']) lab.open(gate);
+    for (const id of [ends, await site.send(call('gate', 'sent'))]) await site.untilEnd(id, 'SUCCESS');
+    await released.stop(90_000);
+    expect(released.output()).not.toContain('"level":"error"');
+    expect(await site.client.llen('nobody')).toBe(1);
 
-      today = await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'today' } });
-      await site.client.rpoplpush('nobody', 'default');
-      for (const id of [ends, queued]) await expect.poll(() => site.hasEndedSmall(id)).toBe(true);
-      expect([lab.calls('meanwhile').length, lab.calls('afterwards').length]).toEqual([1, 1]);
-    });
+    today = await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'today' } });
+    await site.client.rpoplpush('nobody', 'default');
+    for (const id of [ends, queued]) await expect.poll(() => site.hasEndedSmall(id)).toBe(true);
+    expect([lab.calls('meanwhile').length, lab.calls('afterwards').length]).toEqual([1, 1]);
+  });
 });

@@ -80,11 +80,10 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
   ],
   [
     'a canvas that had ended may be told as lost after a wipe',
-    799,
+    2_240,
     /RedisWiped/,
     { canvases: true, needs: 'LostAfterEnd' },
   ],
-  ['retries of small runs may overfill their queue', 1_075, /^\[\]$/, { canvases: true, needs: 'RetriesComeBack' }],
   ['a task without a key may pass a suspect', 2_815, /TaskGreedy/, { keys: true, needs: 'SuspectsFirst' }],
   ['a task from before a new key may come back first', 1_946, /TaskGreedy/, { keys: true, needs: 'KeyRulesChanged' }],
   [

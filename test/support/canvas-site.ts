@@ -3,16 +3,19 @@ import type { Redis } from 'ioredis';
 import { expect } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { slotBytes, slotStateAt, type SlotState } from '#core/workflow/state/slots.ts';
 import { redisHistoryStore } from '#io/history/redis/redis-history.ts';
 import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
-import { parseSmallState } from '#io/objectless/small-state.ts';
+import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { readSlots } from '#io/runs/redis/read-slots.ts';
-import { RunKeys } from '#io/runs/run-keys.ts';
+import { AllRuns } from '#operator/data-api/contents/all-runs.ts';
+import { until } from '../../tools/cluster/kube-api.ts';
+import { objectPath } from './conditions.ts';
 import type { LabOnRedis } from './workflow-lab.ts';
 
-/** Who drives a run. */
+/** Who drives a run: its workers, or the engine. */
 export const runKinds = ['small', 'usual'] as const;
 export type RunKind = (typeof runKinds)[number];
 
@@ -20,7 +23,7 @@ export const call = (task: string, gate: string, options = {}) => ({ task, args:
 export const chain = (...tasks: object[]) => ({ task: 'celery.chain', subtask_type: 'chain', kwargs: { tasks } });
 export const nameOf = (id: string): string => `canvas-${id}`;
 
-/** No run with `maxParallel` is small, and this one holds nothing back. */
+/** Workers drive no run with `maxParallel`, and this one holds nothing back. */
 export function messageOf(canvas: object, queue: string, id: string, kind: RunKind = 'small'): string {
   const kwargs = kind === 'small' ? {} : { maxParallel: 1_000 };
   const texts = { argsText: stringifyJson([canvas]), kwargsText: stringifyJson(kwargs) };
@@ -39,7 +42,10 @@ interface Sending {
 export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, namespace: string, client: Redis) {
   const { metadata } = (await api.expect('GET', `/api/v1/namespaces/${namespace}`)) as Workflow;
   const place = { client, prefix: '', namespaceUid: metadata.uid };
-  const store = new RedisObjectlessStore({ ...place, connection: 'arpeggio' });
+  const stored = new RedisObjectlessStore({ ...place, connection: 'arpeggio' });
+  const results = new RedisResultStore({ ...place, openSubscriber: () => client });
+  const reading = { ref: { namespace, name: 'arpeggio' }, queues: [], servesHighestFirst: false };
+  const store = new AllRuns({ ...reading, store: stored, results });
   const resultOf = async (id: string): Promise<{ status?: string; result?: unknown }> =>
     JSON.parse((await client.get(`celery-task-meta-${id}`)) ?? '{}') as object;
   const kindOf = async (id: string): Promise<RunKind | undefined> => {
@@ -48,21 +54,28 @@ export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, 
   };
   /** The states of a run's tasks that have left `Waiting`, as Redis has them now. A run that has got its Workflow is found by its UID. */
   const tasksOf = async (id: string, knownUid?: string): Promise<readonly SlotState[]> => {
-    const [record] = await store.readSmall([nameOf(id)]);
-    const uid = knownUid ?? (await store.read(nameOf(id)))?.metadata.uid ?? '';
+    const run = await store.read(nameOf(id));
+    const uid = knownUid ?? run?.metadata.uid ?? '';
     const { slots = new Uint8Array() } =
-      (record ? parseSmallState(record.state) : await readSlots({ ...place, uid })) ?? {};
+      (run && (await store.readState(run))) ?? (await readSlots({ ...place, uid })) ?? {};
     const states = Array.from({ length: slots.length / slotBytes }, (_, at) => slotStateAt(slots, at));
     return states.filter((state) => state !== 'Waiting');
   };
-  /** Only the end of a small run stores a head without a digest. */
-  const hasEndedSmall = async (id: string): Promise<boolean> => {
-    const uid = (await store.read(nameOf(id)))?.metadata.uid ?? '';
-    return (await client.hget(new RunKeys('').head(uid), 'digest')) === '';
+  /** Whether workers have driven the run to its success, and the operator has audited it. */
+  const hasEndedSmall = async (id: string): Promise<boolean> =>
+    (await stored.records.read([nameOf(id)]))[0]?.owner === 'Finished';
+  /** The pools of a lab have an image that never runs. With the operator's own, their queues get worker-driven runs. */
+  const isDriven = async (pool: string): Promise<boolean> => {
+    const patch = [objectPath('WorkerPool', namespace, pool), { spec: { image: null } }] as const;
+    const { metadata, status } = (await api.call('PATCH', ...patch, 'application/merge-patch+json')).body as WorkerPool;
+    return status?.continuesCanvases === true && status.observedGeneration === metadata.generation;
+  };
+  const letWorkersDrive = async (...pools: string[]): Promise<void> => {
+    for (const pool of pools) await until(`workers of ${pool} drive canvases`, 90_000, () => isDriven(pool));
   };
   const workflows = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workflows`;
   return {
-    ...{ client, store, resultOf, kindOf, tasksOf, hasEndedSmall },
+    ...{ client, store, stored, resultOf, kindOf, tasksOf, hasEndedSmall, letWorkersDrive },
     past: () => redisHistoryStore(place).pageAfter(undefined, 1_000),
     send: async (canvas: object, { queue = 'patient', id = randomUUID(), kind }: Sending = {}): Promise<string> => {
       await client.lpush(queue, messageOf(canvas, queue, id, kind));

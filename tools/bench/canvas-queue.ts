@@ -1,4 +1,7 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { Redis } from 'ioredis';
+import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import { takesCanvases } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -7,7 +10,8 @@ import type * as ClientApi from '../../sdk/client-api.ts';
 import { booksPrefixOf } from '../../test/support/launched-celery.ts';
 import { until } from '../cluster/kube-api.ts';
 import { importMeasured } from './baseline.ts';
-import type { Bench, Site } from './bench.ts';
+import { benchQueue, type Bench, type Site } from './bench.ts';
+import { poolQueue, poolQueueInRedis } from './celery-pool.ts';
 import { each } from './each.ts';
 import type { ChainClient } from './sent-and-read.ts';
 import { patienceMs } from './size.ts';
@@ -30,11 +34,24 @@ export async function withCanvasQueue<T>(
     await until(`clients see that ${name} takes canvases`, patienceMs(options), async () =>
       takesCanvases((await redis.hget(keys.traffic, name)) ?? ''),
     );
+    const isDirect = 'workflowAfter' in canvases && existsSync(join(options.checkout, 'operator/sent-canvases'));
+    const expected = isDirect ? await queuesWithWorkers(site) : [];
+    await until(`clients of ${name} may send to the workers`, patienceMs(options), async () => {
+      const { queues = {} } = JSON.parse(
+        (await redis.hget(keys.directRule(name), 'rule')) ?? '{}',
+      ) as Partial<DirectRule>;
+      return expected.every((queue) => queue in queues);
+    });
     return await use();
   } finally {
     redis.disconnect();
     await api.expect('DELETE', `${collectionPath(resources.taskQueues, namespace.name)}/${name}`);
   }
+}
+
+async function queuesWithWorkers({ api, namespace }: Site): Promise<readonly string[]> {
+  const { status } = await api.call('GET', `${collectionPath(resources.taskQueues, namespace.name)}/${poolQueue}`);
+  return status === 200 ? [benchQueue, poolQueueInRedis] : [benchQueue];
 }
 
 /** Such a queue, and `arpeggio/client` for it. */

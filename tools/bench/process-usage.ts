@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { cpus } from 'node:os';
 
 /** Clock ticks per second of /proc: 100 on every Linux that Node runs on. */
 const TICKS = 100;
@@ -44,4 +45,9 @@ function ofThreads(pid: number, file: string): readonly string[] {
       return [];
     }
   });
+}
+
+/** The time that all cores have been busy. */
+export function machineCpuSeconds(): number {
+  return cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0) / 1_000;
 }

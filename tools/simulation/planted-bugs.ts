@@ -25,7 +25,7 @@ import type { PlantedBug } from './planted-bug.ts';
 import { looseChain, recoveryBugs } from './recovery-bugs.ts';
 import { reportBugs } from './report-bugs.ts';
 import { canvasBugs } from './sent/canvas-bugs.ts';
-import { smallBugs } from './sent/small-bugs.ts';
+import { takeoverBugs } from './sent/takeover-bugs.ts';
 import { shareBugs } from './shares/share-bugs.ts';
 import { turnBugs } from './turn-bugs.ts';
 
@@ -96,7 +96,7 @@ export const plantedBugs: Readonly<Record<string, PlantedBug>> = {
   ...costBugs,
   ...reportBugs,
   ...canvasBugs,
-  ...smallBugs,
+  ...takeoverBugs,
   ...leaderBugs,
   ...shareBugs,
   ...turnBugs,

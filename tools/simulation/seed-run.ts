@@ -4,12 +4,12 @@ import { Chance } from './kernel/chance.ts';
 import type { FaultKind, Struck } from './kernel/faults.ts';
 import { noteJoinedSignals } from './kernel/joined-signals.ts';
 import { withKeys } from './keys/key-swarm.ts';
-import { smallRun } from './oracle/coverage.ts';
+import { drivenRun } from './oracle/coverage.ts';
 import type { Findings } from './oracle/findings.ts';
 import { canvasPromises, keyPromises, type PromiseName } from './oracle/promises.ts';
 import { withReports } from './reports.ts';
 import { drawAimed, shareAimed, withAimedFaults } from './sent/aimed-faults.ts';
-import { withSentCanvases, withUsualPlaces } from './sent/sent-swarm.ts';
+import { withSentCanvases, withLowBounds } from './sent/sent-swarm.ts';
 import { withDivision } from './shares/division.ts';
 import { drawSwarm, type Swarm } from './swarm.ts';
 import { World, type WorldOptions } from './world.ts';
@@ -69,7 +69,7 @@ function unlessBroken(first: SeedResult, second: SeedResult): SeedResult {
 
 /**
  * Faults and states count only in the first world, so that the second cannot fill a gap in what that one tries. Only the
- * second has small runs.
+ * second has worker-driven runs.
  */
 function together(first: SeedResult, second: SeedResult, ofSecond: ReadonlySet<PromiseName>): SeedResult {
   if (second.violation !== undefined) return second;
@@ -81,7 +81,7 @@ function together(first: SeedResult, second: SeedResult, ofSecond: ReadonlySet<P
     ...first,
     hash: (first.hash ^ second.hash) >>> 0,
     happenings: first.happenings + second.happenings,
-    coverage: new Map([...first.coverage, ...[...second.coverage].filter(([pair]) => pair.startsWith(smallRun))]),
+    coverage: new Map([...first.coverage, ...[...second.coverage].filter(([pair]) => pair.startsWith(drivenRun))]),
     findings,
   };
 }
@@ -109,7 +109,7 @@ function worldOf(seed: number, { costs, keys, ...options }: SeedOptions): World 
 async function runWorld(seed: number, options: SeedOptions): Promise<SeedResult> {
   const world = worldOf(seed, options);
   const mend = options.spoil?.();
-  const restoreBound = withUsualPlaces(world instanceof World ? world.swarm.sent : undefined);
+  const restoreBound = withLowBounds(world instanceof World ? world.swarm.sent : undefined);
   const letSignalsGo = noteJoinedSignals();
   const violation = await world
     .run()

@@ -1,7 +1,6 @@
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { Lease } from '#io/kube/lease.ts';
-import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import { holdingNothing } from './memory-ports.ts';
 import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
@@ -12,7 +11,7 @@ import type { Agenda } from './kernel/agenda.ts';
 import { epochMs, Timeline } from './kernel/timeline.ts';
 import { Trapped } from './kernel/traps.ts';
 import { FakeApiServer } from './servers/fake-api-server.ts';
-import { FakeRedis } from './servers/fake-redis.ts';
+import { FakeRedis, type Publisher } from './servers/fake-redis.ts';
 import { FakeValues, shortLists } from './servers/fake-values.ts';
 import { checkWorkflowChange } from './servers/workflow-admission.ts';
 import { HintChannel } from './actors/hint-channel.ts';
@@ -44,7 +43,7 @@ const connection = secretName;
 
 /** After the last fault a run must have ended within this virtual time: a lost handler is given up after 20 minutes. */
 const calmMs = 4_000_000;
-/** Drawn canvases of a Celery client have no handlers, and their queue is looked at all the time. */
+/** Shorter, because the queue for canvases is polled all the time. */
 const sentCalmMs = 900_000;
 
 /** Without work a pool is at its least so long after the delay: what drains must end, and the last watch be noticed to be dead. */
@@ -62,8 +61,6 @@ export interface WorldOptions {
   readonly tell?: ((atMs: number, who: string, what: string) => void) | undefined;
   /** Stands between the engine and its ports: where planted bugs live. */
   readonly ports?: ((ports: RunPorts) => RunPorts) | undefined;
-  /** The same between the operator and its store of runs without an object. */
-  readonly shelves?: ((store: ObjectlessStore) => ObjectlessStore) | undefined;
   /** The same between the poller and the depths that it reads. */
   readonly reader?: ReaderPlant | undefined;
   /** The same between the operator and the API server. */
@@ -117,6 +114,7 @@ export class World implements Surroundings {
       ...(isLong(swarm) ? { mostInAll: 300_000 } : {}),
       afterEach: () => {
         this.keys?.look();
+        this.client?.judge.look();
         if (this.oracle.violation !== undefined) throw this.oracle.violation;
         options.afterEach?.(this);
       },
@@ -148,12 +146,14 @@ export class World implements Surroundings {
     this.fleet = new WorkerFleet(this);
     this.user = new SimulatedUser(this);
     this.client = swarm.sent && new CeleryClient(this, swarm.sent);
+    this.fleet.sent = this.client?.judge;
     this.leadership = leadingIn(this);
     this.disasters = new Disasters(this);
     this.keys = swarm.keys && new KeyWorld(this, swarm.keys, this.fleet);
     this.pool = this.#newPool();
-    this.home.onPushed = (message, queue) => this.#pushed(message, queue, true);
-    if (this.broker !== this.home) this.broker.onPushed = (message, queue) => this.#pushed(message, queue, false);
+    this.home.onPushed = (message, queue, by) => this.#pushed(message, queue, by, true);
+    if (this.broker !== this.home)
+      this.broker.onPushed = (message, queue, by) => this.#pushed(message, queue, by, false);
   }
 
   #newPool(): PoolWorld | undefined {
@@ -188,7 +188,7 @@ export class World implements Surroundings {
     this.leadership.begin();
     this.fleet.start();
     this.user.begin(this.options.canvases);
-    this.client?.begin(this.fleet);
+    this.client?.begin();
     this.pool?.begin(connection.name);
     this.keys?.begin();
     this.disasters.plan();
@@ -226,8 +226,7 @@ export class World implements Surroundings {
         return swarm.hasNoCheckpoints === true ? withoutCheckpoints(planted) : planted;
       },
       pool: this.pool,
-      takesCanvases: swarm.sent !== undefined,
-      objectless: { witness: this.client?.judge.small, planted: this.options.shelves },
+      sentTasks: this.client?.judge.cases.flatMap(({ canvas }) => canvas.tasks.map(({ task }) => task)),
       asked: (settings) => {
         oracle.observed(name, { uid: settings.run.uid, suspended: settings.suspended });
         return this.options.asked?.(settings) ?? settings;
@@ -254,7 +253,9 @@ export class World implements Surroundings {
     if (told === undefined) return;
     const { isCelery, queueComesLate, escalation, sent } = this.swarm;
     const tellLater = (name: string, delayMs: number): void => {
-      this.timeline.in(delayMs, actor, 'queues known', () => told.tellQueue(name, isCelery));
+      this.timeline.in(delayMs, actor, 'queues known', () =>
+        told.tellQueue(name, isCelery, sent?.hasOldWorkers === false),
+      );
     };
     tellLater(usualQueue, queueComesLate ? lateQueueMs : 0);
     if (sent !== undefined) told.tellCanvasQueue(sent);
@@ -284,15 +285,15 @@ export class World implements Surroundings {
     return { debug: write('debug'), info: write('info'), warn: write('warn'), error: write('error') };
   }
 
-  #pushed(message: string, queue: string, byScript: boolean): void {
+  #pushed(message: string, queue: string, by: Publisher, byScript: boolean): void {
     if (this.client === undefined) this.oracle.sent(message, queue, byScript);
-    else this.oracle.check(() => this.client?.judge.pushed(message));
+    else this.oracle.check(() => this.client?.judge.pushed(message, by));
     const known = this.#knowledgeOf(queue);
     const runs = this.swarm.sent?.canvases ?? this.cases.length;
     const { plain, parked } = this.keys?.judge.besideWindow(message) ?? { plain: 0, parked: 0 };
     this.oracle.waiting(queue, this.broker.data.broker.count(queue) - plain, {
       ...{ ...known, runs, parked },
-      retrying: this.client?.judge.small.retrying ?? 0,
+      driven: this.client === undefined ? 0 : this.broker.data.broker.drivenIn(queue),
     });
     this.fleet.pushed(message, queue);
   }

@@ -6,6 +6,8 @@ import { markRequeued, markYielded } from '#core/celery/redelivery.ts';
 import { markUnknown } from '#core/celery/unknown-since.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
 import { settle, type Leavings } from '#core/execution/settle.ts';
+import { stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
+import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
 import type { SettleContext } from '#core/execution/settle-context.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
@@ -23,6 +25,7 @@ import type { TaskEvents } from './task-events.ts';
 import type { TaskRuns } from './task-runs.ts';
 import { tellFailure } from './log-failure.ts';
 import type { WorkMeter } from './work-meter.ts';
+import { tryUntilStored } from './try-until-stored.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 
 /** A message that can be handled now, and need not wait. */
@@ -237,12 +240,19 @@ export class InHand {
       return this.#toTheBack(delivery, markRequeued(delivery.text) ?? delivery.text);
     }
     const context = this.#now();
-    const leavings = namingSurvivor(settle(message, outcome, context), mergedInto);
+    const native = settle(message, outcome, context);
+    const step = stepEndOf(message, outcome, native, context);
+    const leavings = namingSurvivor(step === undefined ? native : step.settled(await this.#claim(step)), mergedInto);
     // Whoever has seen the result and calls again must not be merged into this run.
     if (isAwaited(message)) await reportSurvivor({ message, outcome, ended: leavings.ended }, ports);
     await perform(delivery, message, leavings, { ports: this.#performPorts, context });
     // Whoever hears of the end finds the result.
     tell(leavings.ended);
+  }
+
+  #claim({ claim }: StepEnd): Promise<ClaimVerdict> {
+    const { ports } = this.#options;
+    return tryUntilStored(ports, () => ports.claims?.claim(claim) ?? Promise.resolve('Unrecorded'));
   }
 
   #now(): SettleContext {

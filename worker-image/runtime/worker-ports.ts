@@ -8,6 +8,7 @@ import type { Consumer } from '#io/brokers/broker.ts';
 import type { AskWhereKnown } from '#io/brokers/task-places.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
+import type { StepClaims } from '#io/sent-canvases/record-store.ts';
 import type { Tracing } from '#core/telemetry/trace.ts';
 import type { JoinBooks } from '#io/values/join-books.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
@@ -71,6 +72,8 @@ export interface WorkerPorts extends WorkerClock {
   /** Left out where no list travels by reference. */
   readonly joins?: JoinBooks | undefined;
   readonly chords: ChordCounter;
+  /** Left out where no run is worker-driven. */
+  readonly claims?: StepClaims;
   readonly lease: LeaseBooks;
   readonly threads: CallRunner;
   readonly inline: CallRunner;

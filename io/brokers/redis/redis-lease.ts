@@ -45,7 +45,13 @@ export class RedisLease {
     const gone: string[] = [];
     for (let start = 0; start === 0 || start < tags.length; start += TAGS_A_CALL) {
       const args = [
-        JSON.stringify({ ...text, canRest: true, knowsKeys: true, keyRulesVersion: keyRulesVersions.current }),
+        JSON.stringify({
+          ...text,
+          canRest: true,
+          knowsKeys: true,
+          keyRulesVersion: keyRulesVersions.current,
+          continuesCanvases: true,
+        }),
         LEASE_MS,
         number,
         ...tags.slice(start, start + TAGS_A_CALL),

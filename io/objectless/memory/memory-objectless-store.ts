@@ -1,46 +1,39 @@
+import { run48Of } from '#core/base/task-id.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import { MemoryRecordStore, type RecordSurroundings } from '../../sent-canvases/memory/memory-record-store.ts';
+import { findEntry, removeEntry } from '../../sent-canvases/memory/record-data.ts';
 import {
   droppedAtOnce,
   endShelfOf,
-  oldestFirst,
   owedAtOnce,
   rememberedMs,
   rememberedNames,
   type ObjectlessChange,
-  type ObjectlessRequest,
   type ObjectlessStore,
   type ObjectlessWrite,
   type Shelf,
   type ShelfBounds,
-  type ShelfPage,
   type ShelvedRun,
 } from '../objectless-store.ts';
-import { abridged, headText, parseRun, specText } from '../objectless-text.ts';
-import { shownSmallRun } from '../shown-small-run.ts';
-import type { SmallAnswer, SmallRecord, SmallWrite } from '../small-run-store.ts';
+import { oldestFirst, type ObjectlessRequest, type ShelfPage } from '../run-queries.ts';
+import { headText, parseRun, specText } from '../objectless-text.ts';
 import { noObjectlessData, type Entry } from './objectless-data.ts';
-import { writeSmall, type SmallSurroundings } from './write-small.ts';
 
 /** Keeps runs without an object in memory. Replacing `data` is a loss of data. */
 export class MemoryObjectlessStore implements ObjectlessStore {
   data = noObjectlessData();
-  readonly #around: SmallSurroundings | undefined;
+  readonly records: MemoryRecordStore;
 
-  /** Only small runs need the other stores of their Redis. */
-  constructor(around?: SmallSurroundings) {
-    this.#around = around;
+  /** Only the records of worker-driven runs need the other contents of their Redis. */
+  constructor(around?: Partial<RecordSurroundings>) {
+    this.records = new MemoryRecordStore(this, around);
   }
 
-  list(shelf: Shelf, { after, most, skipsSmall = false, smallWith = '' }: ShelfPage): Promise<readonly ShelvedRun[]> {
+  list(shelf: Shelf, { after, most }: ShelfPage): Promise<readonly ShelvedRun[]> {
     const older = this.#on(shelf).filter((entry) => after === undefined || oldestFirst(entry, after) < 0);
-    const page = older
-      .filter(({ state, head }) => state === undefined || (!skipsSmall && head.toLowerCase().includes(smallWith)))
-      .toReversed()
-      .slice(0, most);
+    const page = older.toReversed().slice(0, most);
     return Promise.resolve(
-      page.flatMap((entry) =>
-        [this.#runIn(entry) ?? []].flat().map((run) => ({ atMs: entry.atMs, run: abridged(run) })),
-      ),
+      page.flatMap(({ atMs, head }) => [parseRun(head) ?? []].flat().map((run) => ({ atMs, run }))),
     );
   }
 
@@ -51,7 +44,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
 
   read(name: string): Promise<ObjectlessRun | undefined> {
     const entry = this.data.entries.get(name);
-    return Promise.resolve(entry && this.#runIn(entry));
+    return Promise.resolve(entry && parseRun(entry.head, entry.spec));
   }
 
   apart(uid: string): Promise<string | undefined> {
@@ -67,9 +60,7 @@ export class MemoryObjectlessStore implements ObjectlessStore {
   }
 
   load(): ReturnType<ObjectlessStore['load']> {
-    const runs = this.#on('Live').flatMap(
-      ({ head, spec, state }) => (state === undefined && parseRun(head, spec)) || [],
-    );
+    const runs = this.#on('Live').flatMap(({ head, spec }) => parseRun(head, spec) ?? []);
     return Promise.resolve({ revision: this.data.revision, runs });
   }
 
@@ -84,29 +75,14 @@ export class MemoryObjectlessStore implements ObjectlessStore {
   }
 
   look(): ReturnType<ObjectlessStore['look']> {
-    const { revision, smallRevision, asked, entries } = this.data;
-    const owed = [...entries.values()].filter(({ isOwed }) => isOwed === true).sort(oldestFirst);
-    const names = owed.slice(0, owedAtOnce).map(({ name }) => name);
-    return Promise.resolve({ revision, smallRevision, asked: [...asked.values()], owed: names });
-  }
-
-  writeSmall(write: SmallWrite): Promise<SmallAnswer> {
-    return Promise.resolve(writeSmall(this.data, write, this.#around));
-  }
-
-  listSmall(): ReturnType<ObjectlessStore['listSmall']> {
-    const names = this.#on('Live').flatMap(({ name, state }) => (state === undefined ? [] : [name]));
-    return Promise.resolve({ names, ledger: new Map(this.data.smallLedger) });
-  }
-
-  readSmall(names: readonly string[]): Promise<readonly (SmallRecord | undefined)[]> {
-    const { entries, apart } = this.data;
-    return Promise.resolve(
-      names.map((name) => {
-        const { uid = '', head = '', spec = '', state } = entries.get(name) ?? {};
-        return state === undefined ? undefined : { name, uid, head, spec, state, apart: apart.get(uid) ?? '' };
-      }),
+    const { revision, asked, entries, records } = this.data;
+    const finished = [...records.entries.values()].flatMap(({ record: { name, isOwed }, finished: end }) =>
+      end === undefined ? [] : [{ name, isOwed, atMs: end.atMs }],
     );
+    const unpaid = [...entries.values(), ...finished].filter(({ isOwed }) => isOwed === true).sort(oldestFirst);
+    const owed = unpaid.slice(0, owedAtOnce).map(({ name }) => name);
+    const hasRecords = records.entries.size > 0;
+    return Promise.resolve({ revision, hasRecords, hasReleased: false, asked: [...asked.values()], owed });
   }
 
   trim({ nowMs, succeeded, failed, bytes }: ShelfBounds): Promise<number> {
@@ -138,13 +114,13 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     return Promise.resolve();
   }
 
-  /** Returns whether the write was made. */
+  /** Returns whether the write was made. This store never has a small run of 0.4.0 to take over. */
   #make(write: ObjectlessWrite, nowMs: number): boolean {
     const { entries, taken, asked } = this.data;
     if (write.is === 'Answer') asked.delete(`${write.request} ${write.name}`);
     else if (write.is === 'Remove') for (const each of [entries, taken]) each.delete(write.name);
     else if (write.is === 'Change' || write.is === 'End') this.#change(write, nowMs);
-    else return this.#add(write, nowMs);
+    else return write.is !== 'TakeOver' && this.#add(write, nowMs);
     return true;
   }
 
@@ -156,17 +132,16 @@ export class MemoryObjectlessStore implements ObjectlessStore {
     if (known !== undefined) this.data.entries.set(known.name, { ...known, head: headText(run), ...end });
   }
 
-  #runIn({ state, ...entry }: Entry): ObjectlessRun | undefined {
-    if (state === undefined) return parseRun(entry.head, entry.spec);
-    return shownSmallRun({ ...entry, state }, this.#around?.nowMs() ?? entry.atMs);
-  }
-
-  #add(write: Extract<ObjectlessWrite, { is: 'Add' | 'Restore' | 'TakeOver' }>, atMs: number): boolean {
-    const { entries, taken, apart } = this.data;
+  #add(write: Extract<ObjectlessWrite, { is: 'Add' | 'Restore' | 'Adopt' }>, atMs: number): boolean {
+    const { entries, taken, apart, records } = this.data;
     const { name, uid } = write.run.metadata;
-    if (write.is === 'Add' && (entries.has(name) || taken.has(name))) return false;
-    if (write.is === 'TakeOver' && entries.get(name)?.state !== write.state) return false;
-    if (write.is === 'Add' && write.apart !== undefined) apart.set(uid, write.apart);
+    if (write.is === 'Add' && [entries, taken, records.entries].some((names) => names.has(name))) return false;
+    if (write.is === 'Adopt') {
+      if (findEntry(records, run48Of(uid))?.record.name !== name) return false;
+      removeEntry(records, name);
+      records.adopted.add(run48Of(uid));
+    }
+    if (write.is !== 'Restore' && write.apart !== undefined) apart.set(uid, write.apart);
     const texts = { head: headText(write.run), spec: specText(write.run) };
     entries.set(name, { name, uid, ...texts, shelf: 'Live', atMs, expiresAtMs: Infinity });
     taken.set(name, atMs);

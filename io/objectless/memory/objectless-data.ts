@@ -1,3 +1,4 @@
+import { noRecordData, type RecordData } from '../../sent-canvases/memory/record-data.ts';
 import type { Asked, Shelf } from '../objectless-store.ts';
 
 export interface Entry {
@@ -8,8 +9,6 @@ export interface Entry {
   readonly shelf: Shelf;
   readonly atMs: number;
   readonly expiresAtMs: number;
-  /** Only a live small run has one. */
-  readonly state?: string;
   /** It has ended, and is owed a Workflow. */
   readonly isOwed?: boolean;
 }
@@ -17,15 +16,14 @@ export interface Entry {
 /** Everything that the store has. It is plain data, so `structuredClone` copies it. */
 export interface ObjectlessData {
   revision: string;
-  smallRevision: string;
   readonly entries: Map<string, Entry>;
   readonly taken: Map<string, number>;
   readonly asked: Map<string, Asked>;
   readonly apart: Map<string, string>;
-  readonly smallLedger: Map<string, number>;
+  readonly records: RecordData;
 }
 
 export function noObjectlessData(): ObjectlessData {
-  const maps = { entries: new Map(), taken: new Map(), asked: new Map(), apart: new Map(), smallLedger: new Map() };
-  return { revision: '', smallRevision: '', ...maps };
+  const maps = { entries: new Map(), taken: new Map(), asked: new Map(), apart: new Map() };
+  return { revision: '', records: noRecordData(), ...maps };
 }

@@ -1,7 +1,7 @@
 -- The keys of a connection's runs without an object, in the order of `keyNames`.
--- A live small run has its name in `small` and not in `live`. Its head begins with `smallMark`, and it has a state.
+-- A live small run of 0.4.0 has its name in `small` and not in `live`. Its head begins with `smallMark`, and it has a state.
 local revision, heads, specs, uids, live, succeeded, failed, expiry, taken, asked, apart, bytes,
-  small, states, smallRevision, smallLedger, owed = unpack(KEYS)
+  small, states, _, _, owed = unpack(KEYS)
 local grown = 0
 local function put(hash, name, text)
   grown = grown + #text - redis.call('HSTRLEN', hash, name)

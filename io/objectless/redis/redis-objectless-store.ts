@@ -3,32 +3,32 @@ import { limits } from '#core/base/limits.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import * as lua from '../../brokers/lua-scripts.ts';
 import { answered } from '../../brokers/redis/answered.ts';
-import { addressesOf } from '../../brokers/redis/queue-address.ts';
-import { QueueLists } from '../../brokers/redis/queue-lists.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { afterlifeSeconds, RunKeys } from '../../runs/run-keys.ts';
+import { RedisRecordStore, type RuleLocation } from '../../sent-canvases/redis/redis-record-store.ts';
 import {
   droppedAtOnce,
   endShelfOf,
-  objectlessRequests,
-  oldestFirst,
   owedAtOnce,
   rememberedMs,
   rememberedNames,
   type ObjectlessChange,
-  type ObjectlessRequest,
   type ObjectlessStore,
   type ObjectlessWrite,
   type Shelf,
   type ShelfBounds,
-  type ShelfMark,
-  type ShelfPage,
   type ShelvedRun,
 } from '../objectless-store.ts';
+import {
+  objectlessRequests,
+  oldestFirst,
+  type ObjectlessRequest,
+  type ShelfMark,
+  type ShelfPage,
+} from '../run-queries.ts';
 import { abridged, headText, parseRun, specText } from '../objectless-text.ts';
-import { shownSmallRun } from '../shown-small-run.ts';
-import type { AddVerdict, SmallAnswer, SmallRecord, SmallWrite } from '../small-run-store.ts';
-import { listsOf, smallArguments, smallMark, type SmallPlace } from './small-arguments.ts';
+import { shownSmallRun, smallMark, type ReleasedSmallStore, type SmallRecord } from '../released-small-runs.ts';
+import { readMarks } from './read-marks.ts';
 
 /** The ends of the store's keys, in the order in which each script gets them. They must never change. */
 const keyNames = [
@@ -52,7 +52,6 @@ type KeyName = (typeof keyNames)[number];
 
 const scripts = {
   write: redisScript(lua.writeObjectlessLua),
-  writeSmall: redisScript(lua.writeSmallLua),
   trim: redisScript(lua.trimObjectlessLua),
   ask: redisScript(lua.askObjectlessLua),
   read: redisScript(lua.readObjectlessLua),
@@ -69,33 +68,41 @@ export interface ObjectlessPlace {
   readonly namespaceUid: string;
   /** The name of the connection. */
   readonly connection: string;
-  /** Where small runs push their messages. Default: in the client's database, with kombu's names and no prefix. */
-  readonly addressOf?: SmallPlace['addressOf'];
+  /** Where clients read the rules for direct sending. Default: in the same Redis, without a prefix. */
+  readonly rules?: RuleLocation;
 }
 
-export function objectlessKey({ prefix, namespaceUid, connection }: ObjectlessPlace, name: KeyName): string {
+export function objectlessKey(
+  { prefix, namespaceUid, connection }: ObjectlessPlace,
+  name: KeyName | 'driven' | 'records' | '',
+): string {
   return `${prefix}arp:objectless:${namespaceUid}:${connection}:${name.toLowerCase()}`;
 }
 
 /** Keeps runs without an object in the Redis of results. */
 export class RedisObjectlessStore implements ObjectlessStore {
   readonly namespaceUid: string;
+  readonly records: RedisRecordStore;
+  readonly released: ReleasedSmallStore = {
+    scanSmall: (offset, count) => this.#scanSmall(offset, count),
+    readSmall: async (name) => (await this.#readSome([name])).map(smallIn)[0],
+    clearSmallLedger: () => this.#clearSmallLedger(),
+  };
   readonly #client: Redis;
-  readonly #key: (name: KeyName) => string;
+  readonly #key: (name: Parameters<typeof objectlessKey>[1]) => string;
   readonly #keys: readonly string[];
   readonly #runKeys: RunKeys;
-  readonly #place: SmallPlace;
+  readonly #prefix: string;
 
   constructor(place: ObjectlessPlace) {
-    const { client, prefix, namespaceUid, addressOf } = place;
+    const { client, prefix, namespaceUid, rules } = place;
     this.namespaceUid = namespaceUid;
     this.#client = client;
     this.#key = (name) => objectlessKey(place, name);
     this.#keys = keyNames.map((name) => this.#key(name));
     this.#runKeys = new RunKeys(prefix);
-    const db = client.options.db ?? 0;
-    const usual = () => addressesOf({ db, prefix: '', lists: new QueueLists({ client, prefix: '' }) });
-    this.#place = { prefix, db, addressOf: addressOf ?? usual() };
+    this.#prefix = prefix;
+    this.records = new RedisRecordStore({ client, prefix, indexPrefix: objectlessKey(place, '') }, rules);
   }
 
   async list(shelf: Shelf, asked: ShelfPage): Promise<readonly ShelvedRun[]> {
@@ -110,8 +117,9 @@ export class RedisObjectlessStore implements ObjectlessStore {
       asked,
     );
     const listed = page.flatMap(({ atMs }, at) => (runs[at] === undefined ? [] : [{ atMs, run: runs[at] }]));
-    // An empty page would look like the end.
-    return listed.length > 0 ? listed : this.list(shelf, { ...asked, after: page.at(-1) });
+    // A short page would look like the end.
+    if (listed.length === page.length || page.length < asked.most) return listed;
+    return [...listed, ...(await this.list(shelf, { ...asked, after: page.at(-1) }))].slice(0, asked.most);
   }
 
   async counts(): Promise<Readonly<Record<Shelf, number>>> {
@@ -144,7 +152,7 @@ export class RedisObjectlessStore implements ObjectlessStore {
   }
 
   async write({ from, to, nowMs, writes }: ObjectlessChange): ReturnType<ObjectlessStore['write']> {
-    const args = [from, to, nowMs, rememberedNames, nowMs - rememberedMs, ...writes.flatMap(argumentsOf)];
+    const args = [from, to, nowMs, rememberedNames, nowMs - rememberedMs, this.#prefix, ...writes.flatMap(argumentsOf)];
     const reply = await this.#run(scripts.write, args);
     return reply === 'Outdated' ? reply : { refused: reply as number[] };
   }
@@ -152,32 +160,14 @@ export class RedisObjectlessStore implements ObjectlessStore {
   async look(): ReturnType<ObjectlessStore['look']> {
     const open = answered(this.#client.zrange(this.#key('asked'), 0, String(askedAtOnce - 1)));
     const unpaid = answered(this.#client.zrange(this.#key('owed'), 0, String(owedAtOnce - 1)));
-    const revisions = answered(this.#client.mget(this.#key('revision'), this.#key('small-revision')));
-    const [texts, owed, [revision, smallRevision]] = await Promise.all([open, unpaid, revisions]);
+    const exists = async (key: string): Promise<boolean> => (await answered(this.#client.exists(key))) > 0;
+    const others = [this.#revision(), exists(this.#key('records')), exists(this.#key('small'))] as const;
+    const [texts, owed, revision, hasRecords, hasReleased] = await Promise.all([open, unpaid, ...others]);
     const asked = texts.flatMap((text) => {
       const request = objectlessRequests.find((each) => text.startsWith(`${each} `));
       return request === undefined ? [] : [{ request, name: text.slice(request.length + 1) }];
     });
-    return { revision: revision ?? '', smallRevision: smallRevision ?? '', asked, owed };
-  }
-
-  async writeSmall(write: SmallWrite): Promise<SmallAnswer> {
-    const lists = listsOf(write.changes, this.#place);
-    const [is, ...rest] = (await this.#run(scripts.writeSmall, smallArguments(write, lists, this.#place))) as unknown[];
-    if (is === 'Written') return { is, adds: rest as AddVerdict[] };
-    if (is !== 'Unsendable') return { is: 'Outdated' };
-    return { is, names: new Set(rest.flatMap((index) => lists[Number(index)]?.names ?? [])) };
-  }
-
-  async listSmall(): ReturnType<ObjectlessStore['listSmall']> {
-    const [names, ledger] = await answered(
-      Promise.all([this.#client.zrange(this.#key('small'), 0, '-1'), this.#client.hgetall(this.#key('small-ledger'))]),
-    );
-    return { names, ledger: new Map(Object.entries(ledger).map(([queue, held]) => [queue, Number(held)])) };
-  }
-
-  async readSmall(names: readonly string[]): Promise<readonly (SmallRecord | undefined)[]> {
-    return (await this.#readSome(names)).map(smallIn);
+    return { revision, hasRecords, hasReleased, asked, owed };
   }
 
   async trim({ nowMs, succeeded, failed, bytes }: ShelfBounds): Promise<number> {
@@ -203,15 +193,20 @@ export class RedisObjectlessStore implements ObjectlessStore {
     return (await answered(this.#client.get(this.#key('revision')))) ?? '';
   }
 
-  async #names(order: Shelf | 'small', { after, most }: ShelfPage): Promise<readonly ShelfMark[]> {
-    const [key, from] = [this.#key(order), after?.atMs ?? '+inf'];
-    const ties = after === undefined ? 0 : await answered(this.#client.zcount(key, from, from));
-    const found = await answered(
-      this.#client.zrevrangebyscore(key, from, '-inf', 'WITHSCORES', 'LIMIT', 0, most + ties),
-    );
-    return found
-      .flatMap((name, at) => (at % 2 === 0 ? [{ name, atMs: Number(found[at + 1]) }] : []))
-      .filter((each) => after === undefined || oldestFirst(each, after) < 0);
+  #names(order: Shelf | 'small', page: ShelfPage): Promise<readonly ShelfMark[]> {
+    return readMarks(this.#client, this.#key(order), page);
+  }
+
+  async #scanSmall(offset: number, count: number): Promise<readonly SmallRecord[]> {
+    const names = await answered(this.#client.zrange(this.#key('small'), offset, String(offset + count - 1)));
+    return (await this.#readSome(names)).flatMap((texts) => smallIn(texts) ?? []);
+  }
+
+  async #clearSmallLedger(): Promise<void> {
+    const [client, ledger] = [this.#client, this.#key('small-ledger')];
+    const queues = await answered(client.hkeys(ledger));
+    await answered(Promise.all(queues.map((queue) => client.hdel(this.#runKeys.ledger(0, queue), this.#key('small')))));
+    await answered(client.del(ledger));
   }
 
   /** Only a small run needs its canvas to be listed. */
@@ -266,5 +261,5 @@ function argumentsOf(write: ObjectlessWrite): readonly ScriptArgument[] {
   if (write.is === 'End')
     return [...start, endShelfOf(run), write.expiresAtMs, run.objectless.isOwed === true ? '1' : ''];
   if (write.is === 'TakeOver') return [...start, specText(run), run.metadata.uid, write.state];
-  return [...start, specText(run), run.metadata.uid, (write.is === 'Add' ? write.apart : undefined) ?? ''];
+  return [...start, specText(run), run.metadata.uid, (write.is === 'Restore' ? undefined : write.apart) ?? ''];
 }

@@ -1,6 +1,6 @@
 import { run48Of } from '#core/base/task-id.ts';
 import { answered } from '../../brokers/redis/answered.ts';
-import { objectlessKey, type ObjectlessPlace } from './redis-objectless-store.ts';
+import { objectlessKey, RedisObjectlessStore, type ObjectlessPlace } from './redis-objectless-store.ts';
 
 const scannedAtOnce = 2_000;
 
@@ -15,14 +15,14 @@ export class RunNames {
   /** The newest live runs, and how many are left out. */
   async live(most: number): Promise<{ readonly names: readonly string[]; readonly others: number }> {
     const { client } = this.#place;
-    const newest = async (order: 'Live' | 'small', count: number) => {
+    const newest = async (order: 'Live' | 'small' | 'driven', count: number) => {
       const key = objectlessKey(this.#place, order);
       const [names, all] = await answered(Promise.all([client.zrevrange(key, 0, count - 1), client.zcard(key)]));
       return { names, others: Math.max(0, all - count) };
     };
-    // In this order, because a small run may become a usual one meanwhile.
-    const [small, usual] = [await newest('small', most), await newest('Live', most)];
-    return { names: [...usual.names, ...small.names], others: usual.others + small.others };
+    // In this order, because the engine may take a run over meanwhile.
+    const parts = [await newest('driven', most), await newest('small', most), await newest('Live', most)].toReversed();
+    return { names: parts.flatMap(({ names }) => names), others: parts.reduce((sum, { others }) => sum + others, 0) };
   }
 
   /**
@@ -32,6 +32,8 @@ export class RunNames {
   async of(run48s: ReadonlySet<string>): Promise<ReadonlyMap<string, string>> {
     const [{ client }, key] = [this.#place, objectlessKey(this.#place, 'uids')];
     const found = new Map<string, string>();
+    for (const record of await new RedisObjectlessStore(this.#place).records.read([...run48s]))
+      if (record !== undefined) found.set(run48Of(record.uid), record.name);
     for (let cursor = '0'; found.size < run48s.size;) {
       const [next, texts] = await answered(client.hscan(key, cursor, 'COUNT', scannedAtOnce));
       for (let at = 0; at < texts.length; at += 2) {

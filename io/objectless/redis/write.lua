@@ -1,19 +1,47 @@
 -- Makes the writes of a change. A full Redis refuses a script only at its first write, which therefore is one that needs
 -- memory. ARGV: the revision before and after, the time (ms), how many names are remembered, the oldest time at which one
--- is, then six values for each write: its kind, the name, and what the kind needs. Returns `Outdated`, or the indexes of
+-- is, the connection's `resultKeyPrefix`, then six values for each write: its kind, the name, and what the kind needs. Returns `Outdated`, or the indexes of
 -- the refused writes.
 --include keys.lua
+--include ../../sent-canvases/redis/records.lua
+--include ../../sent-canvases/redis/unlist.lua
+local index = string.sub(heads, 1, -#'heads' - 1)
+
+-- Whether workers have sent a step that has neither succeeded nor failed.
+local function hasOpenStep(key)
+  local function outcomeOf(step) return string.match(redis.call('HGET', key, step) or '', '^%S+') end
+  for _, step in ipairs(cjson.decode(redis.call('HGET', key, 'meta') or '{"steps":[]}').steps) do
+    local outcome, isSent = outcomeOf(step.step), true
+    for _, need in ipairs(step.needs) do isSent = isSent and outcomeOf(need) == 'Succeeded' end
+    if isSent and (not outcome or outcome == 'Stopped') then return true end
+  end
+  return false
+end
+
+-- The worker of an open step may ask for a claim long after the run was dropped. Other steps come again only as redeliveries.
+local function replaceByTombstone(prefix, name, run48)
+  local key = recordKey(prefix, run48)
+  local hasSteps, seconds = redis.call('HGET', key, 'total') ~= '0', hasOpenStep(key) and RECORD_SECONDS or 600
+  removeRecord(prefix, index, name)
+  if not hasSteps then return end
+  redis.call('HSET', key, 'owner', 'Operator')
+  redis.call('EXPIRE', key, seconds)
+end
+
 if (redis.call('GET', revision) or '') ~= ARGV[1] then return 'Outdated' end
 redis.call('SET', revision, ARGV[2])
 local now, refused = ARGV[3], {}
 redis.call('ZREMRANGEBYSCORE', taken, '-inf', '(' .. ARGV[5])
-for at = 6, #ARGV, 6 do
+for at = 7, #ARGV, 6 do
   local kind, name, head = ARGV[at], ARGV[at + 1], ARGV[at + 2]
-  local isTaken = kind == 'Add' and (redis.call('HEXISTS', heads, name) == 1 or redis.call('ZSCORE', taken, name))
-  if isTaken or (kind == 'TakeOver' and redis.call('HGET', states, name) ~= ARGV[at + 5]) then
-    refused[#refused + 1] = at / 6 - 1
-  elseif kind == 'Add' or kind == 'Restore' or kind == 'TakeOver' then
-    local spec, uid, canvas = ARGV[at + 3], ARGV[at + 4], kind == 'Add' and ARGV[at + 5] or ''
+  local isTaken = kind == 'Add' and (redis.call('HEXISTS', heads, name) == 1 or redis.call('ZSCORE', taken, name)
+    or redis.call('HEXISTS', index .. 'records', name) == 1)
+  local record = kind == 'Adopt' and redis.call('HGET', index .. 'records', name) == run48Of(ARGV[at + 4])
+  if record then replaceByTombstone(ARGV[6], name, run48Of(ARGV[at + 4])) end
+  if isTaken or (kind == 'Adopt' and not record) or (kind == 'TakeOver' and redis.call('HGET', states, name) ~= ARGV[at + 5]) then
+    refused[#refused + 1] = (at - 7) / 6
+  elseif kind == 'Add' or kind == 'Adopt' or kind == 'Restore' or kind == 'TakeOver' then
+    local spec, uid, canvas = ARGV[at + 3], ARGV[at + 4], kind ~= 'TakeOver' and ARGV[at + 5] or ''
     if kind ~= 'Add' then unshelve(name) end
     put(heads, name, head)
     put(specs, name, spec)

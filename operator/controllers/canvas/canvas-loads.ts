@@ -35,7 +35,7 @@ export class CanvasLoads {
       throw error;
     });
     const objectless = { ...(this.#ofObjectless.get(key) ?? noLoad()) };
-    return { objects, objectless, small: { ...this.#deps.objectless.smallIn(queue) } };
+    return { objects, objectless, owesRecords: this.#deps.objectless.owesRecords(queue) };
   }
 
   /** Call it when a TaskQueue or one of its Workflow objects has changed. */

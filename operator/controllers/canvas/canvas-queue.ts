@@ -1,10 +1,12 @@
 import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import { keyOf } from '#io/kube/object.ts';
+import { keyOf, nameOf } from '#io/kube/object.ts';
 import type { ConnectionRef } from '../../connections/connection-state.ts';
 import type { Requeue, RunningController } from '../../control/controller.ts';
 import { isRunning } from '../../objectless/object-places.ts';
 import { queuesOf, queuesOnWire } from '../../observed/routed-queue.ts';
+import { DirectRules } from '../../sent-canvases/direct-rules.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
 import { isLive } from '../workflow/workflow-settings.ts';
 import { CanvasIntake } from './canvas-intake.ts';
@@ -22,12 +24,14 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
   const stops: (() => void)[] = [];
   let running: RunningController | undefined;
   const intake = new CanvasIntake(deps, loads, (key) => running?.enqueue(key));
+  const rules = new DirectRules(deps, (key) => running?.enqueue(key));
   const look = async (queue: TaskQueue, signal: AbortSignal): Promise<Requeue | 'Closed' | undefined> => {
     const ref = { namespace: queue.metadata.namespace, name: queue.spec.connection };
     const open = ports.get(ref);
     full.add(keyOf(queue));
     const wasLoaded = objectless.isLoaded(ref);
     const load = await loads.of(queue);
+    if (open !== undefined) rules.sync(queue, open);
     if (open === undefined || queue.spec.paused === true) return 'Closed';
     if (!wasLoaded || !objectless.isLoaded(ref) || signal.aborted) return undefined;
     if (roomOf(queue, load, 'Any').bound === undefined) full.delete(keyOf(queue));
@@ -40,6 +44,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
         full.delete(key);
         const queue = reflectors.taskQueues.get(key);
         const again = queue !== undefined && takesCanvases(queue) ? await look(queue, signal) : 'Closed';
+        if (queue === undefined || !takesCanvases(queue)) rules.remove(key);
         if (again === 'Closed') intake.forget(key);
         return again === 'Closed' ? undefined : again;
       },
@@ -54,6 +59,7 @@ export function createCanvasQueueController(deps: ControllerDeps): ControllerSet
     },
     close: () => {
       for (const stop of stops) stop();
+      rules.close();
       ports.close();
       return Promise.resolve();
     },
@@ -69,6 +75,10 @@ function wakes(
   const { taskQueues, workflows } = reflectors;
   const wakeAllOf = (ref: ConnectionRef): void => {
     for (const queue of queuesOf(reflectors, ref)) if (takesCanvases(queue)) running.enqueue(keyOf(queue));
+  };
+  const wakeDirect = (key: string): void => {
+    for (const queue of taskQueues.group(nameOf(key).namespace))
+      if (queue.spec.canvases?.workflowAfter !== undefined) running.enqueue(keyOf(queue));
   };
   const recount = (key: string | undefined, wakes: boolean): void => {
     if (key !== undefined) loads.recount(key);
@@ -92,8 +102,12 @@ function wakes(
     }),
     workflows.expected.subscribe((gone: Workflow) => recount(queueKeyOf(gone), true)),
     objectless.onLoaded(wakeAllOf),
-    objectless.onFewerSmall((key, isCrowdingNews) => {
-      if (full.has(key) || isCrowdingNews) running.enqueue(key);
+    // The rule for direct sending depends on the other queues, and on what the workers of their pools support.
+    taskQueues.subscribe(({ key, object, previous }) => {
+      if (object?.metadata.generation !== previous?.metadata.generation) wakeDirect(key);
+    }),
+    reflectors.workerPools.subscribe(({ key, object, previous }) => {
+      if (supportOf(object) !== supportOf(previous)) wakeDirect(key);
     }),
     objectless.subscribe((change) => {
       loads.note(change);
@@ -103,6 +117,12 @@ function wakes(
       if (changesAdmission(object, previous)) recount(queueKeyOf(object ?? previous), true);
     }),
   ];
+}
+
+/** A first ready pod may know tasks that no worker has declared yet. */
+function supportOf(pool: WorkerPool | undefined): string {
+  const { observedGeneration, continuesCanvases, readyReplicas = 0 } = pool?.status ?? {};
+  return [pool?.metadata.generation, observedGeneration, continuesCanvases, readyReplicas > 0].join();
 }
 
 function changesAdmission(...versions: readonly (Workflow | undefined)[]): boolean {

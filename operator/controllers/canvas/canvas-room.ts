@@ -2,7 +2,6 @@ import { limits } from '#core/base/limits.ts';
 import type { CanvasBound } from '#core/resources/takes-canvases-reasons.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { freePlaces } from '../../objectless/object-places.ts';
-import type { QueueTally } from '../../small-runs/small-tallies.ts';
 
 /** Some of the live runs of one queue for canvases. */
 export interface Load {
@@ -23,13 +22,14 @@ export interface Loads {
   readonly objects: Load;
   /** The engine's runs without an object. */
   readonly objectless: Load;
-  readonly small: Pick<QueueTally, 'running' | 'owed' | 'isCrowded'>;
+  /** Whether a live run that the engine does not have is owed a Workflow. */
+  readonly owesRecords: boolean;
 }
 
 export interface Room {
   /** How many more canvases may begin. */
   readonly runs: number;
-  /** How many more runs the engine takes. The last batch may exceed that. Without any, only small runs begin. */
+  /** How many more runs the engine takes. The last batch may exceed that. Without any, only small canvases are taken. */
   readonly engineRuns: number;
   /** How many of them may get their Workflow at once. */
   readonly places: number;
@@ -45,14 +45,14 @@ export function noLoad(): Load {
 
 /** `Inner` canvases begin on the place of their sender's run, and may fill the engine's bounds a second time. */
 export function roomOf(queue: TaskQueue, loads: Loads, kind: 'Any' | 'Inner'): Room {
-  const { objects, objectless, small } = loads;
-  const { maxRunning = Infinity, workflowAfter } = queue.spec.canvases ?? {};
-  const runs = kind === 'Inner' ? Infinity : maxRunning - objects.running - objectless.running - small.running;
+  const { objects, objectless } = loads;
+  const { maxRunning = Infinity } = queue.spec.canvases ?? {};
+  const runs = kind === 'Inner' ? Infinity : maxRunning - objects.running - objectless.running;
   const { engineRuns, bound } = engineRoomOf(loads, kind === 'Inner' ? 2 : 1);
-  const lacksMemory = objects.unadmitted + objectless.unadmitted > 0 || small.isCrowded;
+  const lacksMemory = objects.unadmitted + objectless.unadmitted > 0;
   const places = Math.min(engineRuns, placesOf(queue, loads, lacksMemory));
-  // Such a queue promises each canvas its Workflow before its first task, so no small run may pass a full engine.
-  const needsEngine = maxRunning !== Infinity && workflowAfter === undefined;
+  // Only the engine counts the runs that are running.
+  const needsEngine = maxRunning !== Infinity;
   return {
     runs: needsEngine ? Math.min(runs, engineRuns) : runs,
     engineRuns,
@@ -72,9 +72,9 @@ function engineRoomOf({ objects, objectless }: Loads, times: number): Pick<Room,
 }
 
 /** A written `maxRunning` bounds the runs themselves, so each of them has a place. */
-function placesOf(queue: TaskQueue, { objects, objectless, small }: Loads, lacksMemory: boolean): number {
+function placesOf(queue: TaskQueue, { objects, objectless, owesRecords }: Loads, lacksMemory: boolean): number {
   if (queue.spec.canvases?.maxRunning !== undefined) return Infinity;
   // Runs that are owed a Workflow come first. And a small run begins also while a Workflow would wait for memory.
-  if (objectless.owed + small.owed > 0 || lacksMemory) return 0;
+  if (objectless.owed > 0 || owesRecords || lacksMemory) return 0;
   return Math.max(0, freePlaces(queue, objects) - objectless.wanted);
 }

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { limits } from '#core/base/limits.ts';
 import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/result-expiry.ts';
 import { decodeString } from '#core/celery/signature.ts';
@@ -10,6 +9,7 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { baggageHeader, traceAnnotationsOf } from '#core/telemetry/trace.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { apiVersionOf, resources } from '#io/kube/resource.ts';
+import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 
 /** Annotations of a Workflow that was made from the message of a Celery client. */
 const annotations = {
@@ -21,16 +21,10 @@ const annotations = {
   largeBytes: 'arpeggio.dev/celery-canvas-bytes',
 } as const;
 
-const uuid = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
-const hashDigits = 40;
 /** The annotations of an object may have 256 KiB together. Tasks get longer stamps all the same. */
 const longestStamps = 16 * 1024;
 
-/** The name of the Workflow for a task id. Celery clients usually choose UUIDs, and may choose any text. */
-export function workflowNameOf(taskId: string): string {
-  const part = uuid.test(taskId) ? taskId : createHash('sha256').update(taskId).digest('hex').slice(0, hashDigits);
-  return `canvas-${part}`;
-}
+export { workflowNameOf };
 
 /** A canvas that a Celery client sent, as its Workflow says. */
 export interface SentCanvas {

@@ -160,7 +160,7 @@ function runningIn(namespace: string, { objectless, reflectors }: Deps): (name: 
   const look = (name: string): boolean => {
     const key = `${namespace}/${name}`;
     const workflow = objectless.workflowAt(key);
-    return workflow === undefined ? expected.has(key) || objectless.runsSmall(key) : isRunning(workflow);
+    return workflow === undefined ? expected.has(key) : isRunning(workflow);
   };
   return (name) => known.get(name) ?? known.set(name, look(name)).get(name) === true;
 }

@@ -16,7 +16,9 @@ import { idsInCanvas, type IdsInCanvas } from '#core/from-celery/ids-in-canvas.t
 import { canvasError, judgeMessage, type CanvasVerdict } from '#core/from-celery/judge-message.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
-import { isSmallCanvas } from '#core/workflow/small/small-rules.ts';
+import { isSmallCanvas } from '#core/sent-canvases/choose-driver.ts';
+import { declaredFor } from '#core/sent-canvases/direct-rule.ts';
+import { ignoredResultsIn } from '#core/sent-canvases/step-claim.ts';
 import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
 import { decompressedText } from '#io/compression/decompress.ts';
 import { packCanvas, referenceTo, salted } from '#io/compression/packed-canvas.ts';
@@ -42,13 +44,22 @@ export interface WantedWorkflow {
   readonly apart?: string;
   /** Whether the Workflow has no room for it. */
   readonly isTooLarge?: boolean;
-  /** The canvas, if it may be a small run. */
-  readonly small?: Canvas;
+  /** Present if it may live as a record. */
+  readonly small?: SmallCanvas;
   /** Present if the message names a template. `wanted` lacks its steps then. */
   readonly call?: TemplateCall;
   readonly notes: readonly string[];
   /** The names of the tasks that it calls. */
   readonly tasks: readonly string[];
+}
+
+export interface SmallCanvas {
+  readonly canvas: Canvas;
+  /** The message in which it came, and the length of the canvas in that. */
+  readonly message: string;
+  readonly bytes: number;
+  readonly declared: DeclaredOptions | undefined;
+  readonly ignoredResults: readonly string[];
 }
 
 export interface CanvasEnd {
@@ -72,7 +83,7 @@ export interface CanvasFacts extends Partial<Pick<BrokerTraits, 'servesHighestFi
  * behind this message would wait for ever.
  */
 export function readCanvas(text: string, facts: CanvasFacts): CanvasReading {
-  return readDecoded(decodeTaskMessage(text, inflate), facts);
+  return readDecoded(decodeTaskMessage(text, inflate), text, facts);
 }
 
 /** Like `readCanvas`, but undefined for a message that would take long. */
@@ -84,7 +95,7 @@ export function readShortCanvas(text: string, facts: CanvasFacts): CanvasReading
     length = inflated?.length ?? 0;
     return length > longFrom ? undefined : inflated;
   });
-  return length > longFrom ? undefined : readDecoded(message, facts);
+  return length > longFrom ? undefined : readDecoded(message, text, facts);
 }
 
 /** The ids that the client gave to tasks, as far as they can be read. Never throws: the canvas must leave its queue. */
@@ -127,11 +138,11 @@ function inflate(type: string, body: string): string | undefined {
   return decompressedText(type, Buffer.from(body, 'base64'));
 }
 
-function readDecoded(message: Result<TaskMessage, DecodeError>, facts: CanvasFacts): CanvasReading {
+function readDecoded(message: Result<TaskMessage, DecodeError>, text: string, facts: CanvasFacts): CanvasReading {
   if (!message.ok) return { is: 'Unreadable', error: message.error };
   const { id, argsText } = message.value;
   try {
-    const read = argsText.length > limits.sentCanvasBytes ? tooLong : wantedOf(message.value, facts);
+    const read = argsText.length > limits.sentCanvasBytes ? tooLong : wantedOf(message.value, text, facts);
     return 'wanted' in read ? { is: 'Workflow', id, ...read } : { is: 'End', id, end: read };
   } catch (error) {
     const why = error instanceof RangeError ? 'it is nested too deeply or too large' : String(error);
@@ -139,15 +150,17 @@ function readDecoded(message: Result<TaskMessage, DecodeError>, facts: CanvasFac
   }
 }
 
-function wantedOf(message: TaskMessage, { queue, queues: all, declared, ...context }: CanvasFacts) {
+function wantedOf(message: TaskMessage, text: string, { queue, queues: all, declared, ...context }: CanvasFacts) {
   const queues = new CeleryQueues(all);
   const tasks = new Set<string>();
+  const optionsOf = (task: string) =>
+    Object.hasOwn(declared, task) ? queues.optionsOf(task, declared[task] ?? {}) : {};
   const judged = judgeMessage(message, {
     ...context,
     taskQueueOf: (name) => queues.taskQueueOf(name),
     declaredOf: (task) => {
       tasks.add(task);
-      return Object.hasOwn(declared, task) ? queues.optionsOf(task, declared[task] ?? {}) : {};
+      return optionsOf(task);
     },
   });
   if (judged.verdict === 'End') return judged;
@@ -159,8 +172,10 @@ function wantedOf(message: TaskMessage, { queue, queues: all, declared, ...conte
   if ('status' in carried) return carried;
   const { spec, bytes, ...apart } = carried;
   const wanted = buildWorkflow(message, { ...judged.translation, spec, bytes }, queue);
-  const small = isSmallCanvas(judged.canvas, spec, bytes) ? { small: judged.canvas } : {};
-  return { wanted, notes: judged.translation.notes, tasks: [...tasks], ...apart, ...small };
+  const reading = { wanted, notes: judged.translation.notes, tasks: [...tasks], ...apart };
+  if (!isSmallCanvas(judged.canvas, spec, text.length)) return reading;
+  const sent = { message: text, bytes: message.argsText.length, ignoredResults: ignoredResultsIn(message.headers) };
+  return { ...reading, small: { canvas: judged.canvas, declared: declaredFor(tasks, optionsOf), ...sent } };
 }
 
 /** The spec with the canvas in it, or with a reference to it. */

@@ -25,10 +25,8 @@ export function sendingRunsOf(
 
 function runOfTask(id: string, namespace: string, { engines, objectless }: Deps): SendingRun | undefined {
   for (const engine of engines.engines()) {
-    const run48 = decodeTaskId(engine.host.givenIds.encodedIdOf(id) ?? id)?.run48;
+    const run48 = decodeTaskId(engine.encodedIdOf(id))?.run48;
     if (run48 === undefined) continue;
-    const small = objectless.smallOrPassed(run48, namespace);
-    if (small !== undefined) return { name: small.name, queue: small.tally.queue };
     const found = runOfDriver(engine.findByRun48(run48), namespace, objectless);
     if (found !== undefined) return found;
   }

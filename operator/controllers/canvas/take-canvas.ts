@@ -43,7 +43,7 @@ export interface Intake extends CanvasPorts {
   readonly noted: Set<string>;
   /**
    * The queue's `places` for Workflows are counted down. Without one, a run that is promised a Workflow begins before it
-   * has that. While the engine is full, only small runs begin.
+   * has that. While the engine is full, only small canvases are taken.
    */
   readonly left: { places: number; readonly isEngineFull: boolean };
 }
@@ -138,7 +138,7 @@ async function store(read: Wanted, place: StorePlace): Promise<Kept> {
     return (await deps.objectless.knows(queue, wanted.metadata.name)) ? undefined : create(reading, place);
   if (hasWorkflow(keyOf(wanted), deps)) return takenName(reading.id, place);
   const run = { wanted, notes, apart, bytes: text.length, small, isWanted, isOwed: isPromised && !isWanted };
-  if (!(await deps.objectless.add(queue, { ...run, mustBeSmall: left.isEngineFull }))) return 'NoRoom';
+  if (!(await deps.objectless.add(queue, { ...run, isEngineFull: left.isEngineFull }))) return 'NoRoom';
   if (!isWanted) warnOnce(notes, place);
   return undefined;
 }
@@ -153,7 +153,7 @@ function hasWorkflow(key: string, { reflectors: { workflows } }: ControllerDeps)
   return workflows.get(key) !== undefined || workflows.expected.list().some((each) => keyOf(each) === key);
 }
 
-/** Only the engine's runs wait for memory, so the senders of small ones are not looked up. */
+/** Small canvases never wait in their queue, so their senders are not looked up. */
 function markedIfInner(reading: Wanted, isWanted: boolean, { queue, deps, text }: StorePlace): Wanted {
   const isPlain = reading.small !== undefined && !isWanted;
   if (isPlain || sendingRunsOf(text, queue.metadata.namespace, deps).length === 0) return reading;

@@ -20,7 +20,7 @@ import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import { isLivePod, podFactsOf } from '../../observed/pod-facts.ts';
 import { queuesOf as taskQueuesOf, wireNameOf } from '../../observed/routed-queue.ts';
 import type { TaskTimes } from '../../observed/task-times.ts';
-import { keyRulesVersionOf } from '../../observed/too-old-workers.ts';
+import { continuesCanvases, keyRulesVersionOf } from '../../observed/too-old-workers.ts';
 import { workerPodsOf, type WorkerPod } from '../../observed/worker-pods.ts';
 import { findDemand, findRooms, isShutOut, type DemandSources, type ServingPool } from './pool-demand.ts';
 import { type PoolQueues, queuesOfPool } from '../../observed/pool-queues.ts';
@@ -56,6 +56,7 @@ export interface PoolObservation {
   readonly tooOldFor?: string;
   /** The version of the key rules that its workers support. Absent if it is the current one. */
   readonly keyRulesVersion?: number;
+  readonly continuesCanvases?: boolean | undefined;
   /** Present for a pool with `startAhead`, while its queues can be read. */
   readonly outlook?: PoolOutlook;
 }
@@ -90,6 +91,7 @@ export function observePool(pool: WorkerPool, deployment: Deployment | undefined
     currentReplicas: deployment?.spec?.replicas ?? 0,
     pods: pods.filter(isLivePod).map(podFactsOf),
     ...(keyRulesVersion < keyRulesVersions.current ? { keyRulesVersion } : {}),
+    continuesCanvases: continuesCanvases(pool, pods, work.leases),
     ...work,
   };
 }

@@ -39,7 +39,7 @@ export function buildPoolStatus(
     replicas,
     readyReplicas: readyReplicasOf(pass),
     ...defined({ slots: pass.seen.slots, deviceTime, podStart: shownPodStart(pool, pass), ahead: pass.ahead }),
-    ...defined({ keyRulesVersion: pass.seen.keyRulesVersion }),
+    ...defined({ keyRulesVersion: pass.seen.keyRulesVersion, continuesCanvases: pass.seen.continuesCanvases }),
     // The controller of beats writes this field.
     ...defined({ beat: status?.beat }),
     ...decisions,

@@ -17,7 +17,7 @@ import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import { canvasRunSchema } from '#core/resources/queue-contents/canvas-run.ts';
 import { withHoldOfQueues } from '#core/why/small-hold.ts';
 import { objectlessWithCosts } from '#io/cost/with-costs.ts';
-import type { ShelfPage } from '#io/objectless/objectless-store.ts';
+import type { ShelfPage } from '#io/objectless/run-queries.ts';
 import { abridged } from '#io/objectless/objectless-text.ts';
 import { sentCanvasOf, workflowNameOf } from '../../controllers/canvas/canvas-workflow.ts';
 import { ApiFailure } from '../serving/api-failure.ts';

@@ -2,12 +2,12 @@ import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { KeptCosts } from '#io/cost/kept-costs.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import type { ObjectlessReader } from '#io/objectless/objectless-store.ts';
 import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
 import { RunNames } from '#io/objectless/redis/run-names.ts';
-import type { SmallRunStore } from '#io/objectless/small-run-store.ts';
+import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
+import { AllRuns } from './all-runs.ts';
 import type { QueueDoor } from './queue-door.ts';
 import type { ObjectRef } from './served-resource.ts';
 
@@ -15,7 +15,7 @@ import type { ObjectRef } from './served-resource.ts';
 export interface ObjectlessPlace {
   readonly namespace: string;
   readonly connection: string;
-  readonly store: ObjectlessReader & Pick<SmallRunStore, 'readSmall'>;
+  readonly store: AllRuns;
   readonly names: RunNames;
   readonly costs: KeptCosts;
   /** All TaskQueues of the namespace, as they were a moment ago. */
@@ -46,10 +46,17 @@ export class ObjectlessDoor {
   async places(namespace: string | undefined, warnings: string[]): Promise<readonly ObjectlessPlace[]> {
     const homes = new Map((await this.#homesIn(namespace)).map((home) => [home.queue, home]));
     const places: ObjectlessPlace[] = [];
-    await this.#door.visit([...homes.keys()], warnings, ({ connection: { ref, results, settings } }, queue) => {
+    await this.#door.visit([...homes.keys()], warnings, ({ connection: { ref, results, settings, broker } }, queue) => {
       const { namespaceUid = ref.namespace, queues = [] } = homes.get(queue) ?? {};
       const where = { client: results, prefix: settings.resultKeyPrefix, namespaceUid, connection: ref.name };
-      const [store, names, costs] = [new RedisObjectlessStore(where), new RunNames(where), new KeptCosts(where)];
+      const store = new AllRuns({
+        ref,
+        store: new RedisObjectlessStore(where),
+        results: new RedisResultStore({ ...where, openSubscriber: () => results.duplicate() }),
+        queues: queues.filter(({ spec }) => spec.connection === ref.name),
+        servesHighestFirst: broker.traits.servesHighestFirst,
+      });
+      const [names, costs] = [new RunNames(where), new KeptCosts(where)];
       places.push({ namespace: ref.namespace, connection: ref.name, store, names, costs, queues });
       return Promise.resolve(false);
     });

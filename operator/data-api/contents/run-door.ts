@@ -14,7 +14,6 @@ import { TaskTimes } from '#core/workflow/status/task-times.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import { parseSmallState, storedRunOf } from '#io/objectless/small-state.ts';
 import { readRevision, readSlots, type ReadSlots, type RunPlace } from '#io/runs/redis/read-slots.ts';
 import { isKeptApart, outlined, plannedWorkflow } from '../../controllers/workflow/workflow-plan.ts';
 import type { HistoryDoor } from './history-places.ts';
@@ -132,17 +131,16 @@ export class RunDoor {
   }
 
   /**
-   * The slots of a live small run stand in its record. Undefined if it has none any more: a run that ends or goes to the
-   * engine has its keys in the run store by then.
+   * The slots of a worker-driven run follow from its record. Undefined if it has none any more: a run that goes to the engine
+   * has its keys in the run store by then.
    */
   async #small(workflow: Workflow): Promise<ReadSlots | undefined> {
     if (!isObjectless(workflow) || workflow.objectless.isSmall !== true) return undefined;
-    const { name, namespace, uid } = workflow.metadata;
+    const { namespace, uid } = workflow.metadata;
     const places = await this.#objectless.places(namespace, []);
     const { store } = places.find(({ connection }) => connection === workflow.objectless.connection) ?? {};
-    const [record] = (await store?.readSmall([name])) ?? [];
-    const state = record?.uid === uid ? parseSmallState(record.state) : undefined;
-    return state && { ...storedRunOf(state, { uid, digest: '' }), run48: run48Of(uid) };
+    const stored = await store?.readState(workflow);
+    return stored && { ...stored, run48: run48Of(uid) };
   }
 
   /** The canvas of a run, if it is too large for a Workflow. */

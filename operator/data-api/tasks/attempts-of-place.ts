@@ -5,7 +5,7 @@ import type { TaskSelection } from '#core/attempts/show/task-selection.ts';
 import { unknownCause } from '#core/deaths/death-cause.ts';
 import { attemptStates } from '#core/resources/queue-contents/task-attempt.ts';
 import { searchNames, searchRing, type AttemptRing, type AttemptSearch } from '#io/attempts/find-attempts.ts';
-import { namesOf, type RecordPlace } from './record-door.ts';
+import { namesOf, type RecordLocation } from './record-door.ts';
 
 export interface AskedAttempts {
   readonly asked: TaskSelection;
@@ -26,7 +26,7 @@ export function isAttemptWanted({ isWanted }: TaskSelection, attempt: TaskAttemp
 
 /** The running and ended attempts of one place that may belong on a page. Some may come twice. */
 export async function attemptsOfPlace(
-  { kept, namespace }: RecordPlace,
+  { kept, namespace }: RecordLocation,
   page: AskedAttempts,
 ): Promise<{ readonly items: readonly TaskAttempt[]; readonly warnings: readonly string[] }> {
   const { asked, nowMs } = page;

@@ -11,7 +11,7 @@ import { ApiFailure } from '../serving/api-failure.ts';
 import { visitResults, type Visited } from './visit-results.ts';
 
 /** One Redis with attempts of one namespace. */
-export interface RecordPlace extends RecordState {
+export interface RecordLocation extends RecordState {
   readonly namespace: string;
   /** The name of the connection Secret. */
   readonly connection: string;
@@ -36,7 +36,7 @@ export class RecordDoor {
   /** Does something with each place of a namespace, or of all. `work` may resolve to warnings of its own. */
   visit(
     { namespace, sinceMs }: { readonly namespace: string | undefined; readonly sinceMs?: number | undefined },
-    work: (place: RecordPlace) => Promise<readonly string[] | undefined>,
+    work: (place: RecordLocation) => Promise<readonly string[] | undefined>,
   ): Promise<Visited> {
     return visitResults(this.#door, namespace, async (connection, home, inUseSinceMs) => {
       const kept = await this.keptOf(connection);

@@ -16,7 +16,7 @@ import type { ContentsOptions } from '../contents/dead-letters.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { attemptsOfPlace, isAttemptWanted } from './attempts-of-place.ts';
-import { askedIn, foundOrUnavailable, type RecordDoor, type RecordPlace } from './record-door.ts';
+import { askedIn, foundOrUnavailable, type RecordDoor, type RecordLocation } from './record-door.ts';
 
 const [usualPage, largestPage] = [500, 2_000];
 /** A schedule may hold millions. People want to see what comes next. */
@@ -115,7 +115,7 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
 }
 
 /** The attempts with this name, or the latest ones of the task with this id. */
-async function findIn({ kept, namespace }: RecordPlace, name: string): Promise<readonly TaskAttempt[]> {
+async function findIn({ kept, namespace }: RecordLocation, name: string): Promise<readonly TaskAttempt[]> {
   const isWanted = (each: Pick<EndedAttempt, 'id' | 'retries' | 'beganAtMs'>): boolean =>
     each.id === name || attemptName(each) === name;
   const running = [...(await kept.read('workers')).values()].flatMap(({ at, running: own }) =>

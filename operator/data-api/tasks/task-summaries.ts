@@ -13,7 +13,7 @@ import { nameFor } from '#core/attempts/show/task-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskSummarySchema } from '#core/resources/queue-contents/task-summary.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { askedIn, foundOrUnavailable, namesOf, type RecordDoor, type RecordPlace } from './record-door.ts';
+import { askedIn, foundOrUnavailable, namesOf, type RecordDoor, type RecordLocation } from './record-door.ts';
 import type { Visited } from './visit-results.ts';
 
 const usualMs = 3_600_000;
@@ -82,7 +82,7 @@ export class TaskSummaries implements ServedResource<TaskSummary> {
 /** Adds what one place has. Resolves to warnings. */
 async function gather(
   all: Map<string, TaskFacts>,
-  { kept, namespace, progress }: RecordPlace,
+  { kept, namespace, progress }: RecordLocation,
   steps: readonly TimeStep[],
   { isWanted, withSeries }: Asked,
 ): Promise<readonly string[]> {

@@ -1,7 +1,7 @@
 import { errorText } from '#core/base/error-text.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
-import type { WatchedDriver } from '../run/driven-run.ts';
+import type { DrivenRun } from '../run/driven-run.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import { withdraw } from '../stopping/withdraw.ts';
 import { revokedFailure } from './revoked-ids.ts';
@@ -15,12 +15,12 @@ const gatherMs = 20;
  */
 export class ClientRevokes {
   readonly #ports: RunPorts;
-  readonly #drivers: () => readonly WatchedDriver[];
+  readonly #drivers: () => readonly DrivenRun[];
   readonly #unsubscribe: (() => void) | undefined;
   #stopWaiting: (() => void) | undefined;
 
   /** `drivers` gives the runs that go on. */
-  constructor(ports: RunPorts, drivers: () => readonly WatchedDriver[]) {
+  constructor(ports: RunPorts, drivers: () => readonly DrivenRun[]) {
     this.#ports = ports;
     this.#drivers = drivers;
     this.#unsubscribe = ports.revoked?.subscribe(() => this.pursueSoon());

@@ -8,7 +8,7 @@ import { taskSlotOf } from '#core/workflow/state/layout.ts';
 import { slotStateAt } from '#core/workflow/state/slots.ts';
 import { notesOf } from '../ports/attempt-notes.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
-import type { WatchedDriver } from '../run/driven-run.ts';
+import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { RevokedMessages } from '../stopping/revoked-messages.ts';
 
@@ -16,7 +16,7 @@ import { RevokedMessages } from '../stopping/revoked-messages.ts';
 const awaitNoteMs = 3 * noteTimes.tellBegunAfterMs;
 
 export interface HoldersWordParts {
-  readonly find: (run48: string) => WatchedDriver | undefined;
+  readonly find: (run48: string) => DrivenRun | undefined;
   /** Hands a stored result to its run. */
   readonly deliver: (id: string, text: string) => void;
   /** Asks for a look at all results. */

@@ -13,7 +13,6 @@ import { partsByBytes } from '../memory/parts-by-bytes.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import { tellingAsked, type Router } from '../ports/route.ts';
 import type { RunDriver } from '../driver/run-driver.ts';
-import type { WatchedDriver } from '../run/driven-run.ts';
 import { reportMissingMessage } from './missing-message.ts';
 
 const keysPerCall = 500;
@@ -37,8 +36,6 @@ interface Unended {
 
 export interface SweepParts {
   readonly drivers: () => Iterable<RunDriver>;
-  /** The guests of the engine that this sweep is to look at. */
-  readonly guests: (everything: boolean) => Iterable<WatchedDriver>;
   /** Hears each result that was found, and knows what workers say about attempts without one. */
   readonly holders: HoldersWord;
   /** While it is full the sweep waits, and further results stay in the store. */
@@ -49,7 +46,6 @@ export interface SweepParts {
 export class Sweep {
   readonly #ports: RunPorts;
   readonly #drivers: () => Iterable<RunDriver>;
-  readonly #guests: SweepParts['guests'];
   readonly #holders: HoldersWord;
   readonly #room: InboxRoom;
   readonly #missingMessages: MissingMessages;
@@ -57,10 +53,9 @@ export class Sweep {
   #again = false;
   #isClosed = false;
 
-  constructor(ports: RunPorts, { drivers, guests, holders, room }: SweepParts) {
+  constructor(ports: RunPorts, { drivers, holders, room }: SweepParts) {
     this.#ports = ports;
     this.#drivers = drivers;
-    this.#guests = guests;
     this.#holders = holders;
     this.#room = room;
     this.#missingMessages = new MissingMessages(ports);
@@ -111,7 +106,7 @@ export class Sweep {
 
   async #once(everything: boolean): Promise<void> {
     const [silent, replaced]: [Outstanding[], Outstanding[]] = [[], []];
-    for (const batch of batchesOf([...this.#drivers(), ...this.#guests(everything)], everything)) {
+    for (const batch of batchesOf([...this.#drivers()], everything)) {
       const found = await this.#unexplained(batch);
       silent.push(...found.silent);
       replaced.push(...found.replaced);
@@ -200,13 +195,10 @@ function noteRetry({ driver, step, member, attempt, id, slot }: Outstanding): vo
 }
 
 /** A run is read when its batch is due, so that thousands of runs do not keep the thread in one go. */
-function* batchesOf(
-  drivers: readonly (RunDriver | WatchedDriver)[],
-  everything: boolean,
-): Generator<readonly Outstanding[]> {
+function* batchesOf(drivers: readonly RunDriver[], everything: boolean): Generator<readonly Outstanding[]> {
   let batch: Outstanding[] = [];
   for (const driver of drivers) {
-    if ('stopped' in driver && driver.stopped !== undefined) continue;
+    if (driver.stopped !== undefined) continue;
     for (const each of outstandingOf(driver, everything ? Infinity : driver.run.nowTicks - patienceTicks)) {
       if (batch.push(each) < keysPerCall) continue;
       yield batch;

@@ -2,11 +2,11 @@ import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot, slotStateAt, ticksAt } from '#core/workflow/state/slots.ts';
 import type { StepRole } from '#core/canvas/plan.ts';
-import type { WatchedDriver } from './driven-run.ts';
+import type { DrivenRun } from './driven-run.ts';
 
 /** One attempt that is in flight: its message was published, and its end is not known. */
 export interface Outstanding {
-  readonly driver: WatchedDriver;
+  readonly driver: DrivenRun;
   readonly role: StepRole;
   readonly slot: number;
   readonly step: number;
@@ -21,7 +21,7 @@ export interface Outstanding {
 }
 
 /** The attempts of a run in flight whose state has not changed since this tick. Default: all that are in flight. */
-export function outstandingOf(driver: WatchedDriver, sinceTicks = Infinity): readonly Outstanding[] {
+export function outstandingOf(driver: DrivenRun, sinceTicks = Infinity): readonly Outstanding[] {
   const found: Outstanding[] = [];
   const { identity, view } = driver.run;
   const { slots, maps } = view.state;

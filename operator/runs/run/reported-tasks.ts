@@ -65,11 +65,7 @@ export class ReportedTasks {
     this.#isHeard = telemetry !== undefined || this.trace !== undefined;
   }
 
-  /** For whoever goes on with the run. Undefined if there are none. */
-  get sentTimes(): SentTimes | undefined {
-    return this.#sentAtTicks.size === 0 ? undefined : [...this.#sentAtTicks];
-  }
-
+  /** For a run that workers have driven so far. */
   remember(times: SentTimes = []): void {
     for (const [at, ticks] of times) this.#sentAtTicks.set(at, ticks);
   }

@@ -3,7 +3,7 @@ import { succeeds } from '#core/workflow/decide/record.ts';
 import { messageIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
-import type { WatchedDriver } from '../run/driven-run.ts';
+import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import { stopAll } from './withdraw.ts';
@@ -14,7 +14,7 @@ import { stopAll } from './withdraw.ts';
  * changes nothing.
  */
 export async function endNewerAttempt(
-  driver: WatchedDriver,
+  driver: DrivenRun,
   seen: Observation,
   ports: Pick<RunPorts, 'broker' | 'log'>,
 ): Promise<void> {
@@ -28,7 +28,7 @@ export async function endNewerAttempt(
  * Finds the newer attempt in flight. The id of the result may come from a stranger, so there may be no such step or
  * member.
  */
-function newerAttempt(driver: WatchedDriver, { step, member, attempt }: Observation): Outstanding | undefined {
+function newerAttempt(driver: DrivenRun, { step, member, attempt }: Observation): Outstanding | undefined {
   const { identity, view } = driver.run;
   const { slots, maps } = view.state;
   const planned = view.plan.steps[step];

@@ -7,7 +7,7 @@ import { isCalledOff } from '#core/workflow/state/given-up.ts';
 import { taskSlotOf } from '#core/workflow/state/layout.ts';
 import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
-import type { WatchedDriver } from '../run/driven-run.ts';
+import type { DrivenRun } from '../run/driven-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import { askBack, type AskedBack } from './withdraw.ts';
 
@@ -17,14 +17,14 @@ import { askBack, type AskedBack } from './withdraw.ts';
  */
 export class RevokedMessages {
   readonly #ports: Pick<RunPorts, 'broker' | 'log'>;
-  readonly #find: (run48: string) => WatchedDriver | undefined;
+  readonly #find: (run48: string) => DrivenRun | undefined;
   /** Attempts that are revoked during one search of the queues share the next. */
   readonly #next = new Map<string, Outstanding>();
   /** With RabbitMQ a search tells the workers to revoke, so they store REVOKED again while it runs. */
   readonly #searches = new Map<string, Promise<ReadonlySet<string>>>();
   #searched: Promise<ReadonlySet<string>> = Promise.resolve(new Set());
 
-  constructor(ports: Pick<RunPorts, 'broker' | 'log'>, find: (run48: string) => WatchedDriver | undefined) {
+  constructor(ports: Pick<RunPorts, 'broker' | 'log'>, find: (run48: string) => DrivenRun | undefined) {
     this.#ports = ports;
     this.#find = find;
   }

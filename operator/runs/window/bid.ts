@@ -1,8 +1,5 @@
 import type { RecentCount } from './recent-count.ts';
 
-/** Stands for all guests in the window. They are a team of their own there, and no label of a team has a space. */
-export const guestsInWindow = 'small runs';
-
 /** All runs of a queue that share one part of it. */
 export interface Team {
   readonly name: string;

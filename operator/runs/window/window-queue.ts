@@ -1,14 +1,13 @@
 import {
   allowedAhead,
   allowedUnclaimed,
-  mostParked,
   roomInLines,
   roomOf,
   type LinesFacts,
   type WindowFacts,
 } from '#core/workflow/decide/share-window.ts';
 import { AheadMessages } from './ahead-messages.ts';
-import { guestsInWindow, heldBy, type Bid, type Part, type Team } from './bid.ts';
+import { heldBy, type Bid, type Part, type Team } from './bid.ts';
 import { RecentCount } from './recent-count.ts';
 import { TaskLengths } from './task-lengths.ts';
 import { TeamTurns } from './team-turns.ts';
@@ -204,7 +203,7 @@ export class WindowQueue {
     // A wide run without keys gains no turns, and would stand in front of all other tasks without one.
     share(roomInLines(facts, lines.keyless > FEW_KEYLESS ? { ...known, takesTurns: false } : known));
     const usual = (now.slots ?? 0) + allowedUnclaimed(facts);
-    const hasLittle = (part: Part): boolean => heldBy(part) < usual + (part.run === guestsInWindow ? mostParked : 0);
+    const hasLittle = (part: Part): boolean => heldBy(part) < usual;
     share(Math.max(roomOf(facts), roomInLines(facts, known)), hasLittle);
     return dealt;
   }

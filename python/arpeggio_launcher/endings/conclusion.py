@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from ..failed_messages import FailedMessages
     from ..intake import Intake
     from ..kept_logs.keeper import LogKeeper
+    from ..sent_canvases.step_endings import StepEndings
     from ..unique.survivors import Survivors
     from ..work_done import WorkDone
     from .requeues import Requeues
@@ -41,6 +42,7 @@ class Conclusion:
     logs: LogKeeper | None = None
     early: EarlyPlaces | None = None
     survivors: Survivors | None = None
+    canvas_steps: StepEndings | None = None
     kills: MemoryKills = field(default_factory=MemoryKills)
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
@@ -54,6 +56,8 @@ class Conclusion:
         self.work.count_end(request)
         if self.survivors:
             self.survivors.report_if_final(request, ending)
+        if self.canvas_steps:
+            self.canvas_steps.claim_if_stopped(request, ending)
 
     def complete(self, request: Request, ending: Ending) -> None:
         """After Celery has done its part, or has raised in the middle of it."""

@@ -13,7 +13,14 @@ from celery.canvas import Signature
 from celery.exceptions import Ignore, Retry
 from kombu.utils.uuid import uuid
 
-from ..shared_with_operator import ADDED_FIELD, CLEARED_FIELD, FOLLOWS_HEADER, NAME_WORKER_HEADER, REPLACES_HEADER
+from ..shared_with_operator import (
+    ADDED_FIELD,
+    CANVAS_HEADER,
+    CLEARED_FIELD,
+    FOLLOWS_HEADER,
+    NAME_WORKER_HEADER,
+    REPLACES_HEADER,
+)
 from . import placeholders
 from .added_members import GATHERS_HEADER, has_added, leave_result_to_body
 from .children import add_children
@@ -40,8 +47,9 @@ def _around(task: Task, call: Callable[..., Any], wrapper: Callable[..., Any]) -
     @functools.wraps(call)
     def around(*args: Any, **kwargs: Any) -> Any:
         request = task.request
+        is_step = request.get(FOLLOWS_HEADER) or request.get(REPLACES_HEADER) or request.get(CANVAS_HEADER)
         # A task that calls its own function does so with the same request.
-        if request.get('arpeggio_inside') or not (request.get(FOLLOWS_HEADER) or request.get(REPLACES_HEADER)):
+        if not is_step or request.get('arpeggio_inside'):
             return call(*args, **kwargs)
         request.arpeggio_inside = True
         try:
@@ -54,13 +62,14 @@ def _around(task: Task, call: Callable[..., Any], wrapper: Callable[..., Any]) -
 
 def _with_placeholders(task: Task, call: Callable[[], Any]) -> Any:
     request = task.request
-    if not request.get(FOLLOWS_HEADER):
-        return call()
-    placeholders.show(request)
+    if request.get(FOLLOWS_HEADER):
+        placeholders.show(request)
     try:
         return call()
     finally:
-        placeholders.hide(request)
+        # A step of a worker-driven run gets its placeholders when it is handed to the engine.
+        if placeholders.is_shown(request):
+            placeholders.hide(request)
 
 
 def _after_end(task: Task, call: Callable[[], Any]) -> None:

@@ -24,6 +24,13 @@ class Placeholder(dict):  # type: ignore[type-arg]
 class ChainChanged(Exception):
     __module__ = 'arpeggio'
 
+    @classmethod
+    def of(cls, request: Context, name: str) -> ChainChanged:
+        return cls(
+            f'task {request.get("task")} has changed self.request.{name}; in a Workflow it can only be cleared; '
+            'use self.replace(...) to run other steps, or send this canvas without Arpeggio'
+        )
+
     def __reduce__(self) -> tuple[Any, ...]:
         return Exception, self.args  # Celery would store another name if it could not be pickled.
 
@@ -61,10 +68,7 @@ def hide(request: Context) -> None:
     setattr(request, CLEARED_FIELD, ' '.join(cleared) or None)
     for name, count in shown.items():
         if left[name] and left[name] != _placeholders(request, name, count):
-            raise ChainChanged(
-                f'task {request.get("task")} has changed self.request.{name}; in a Workflow it can only be cleared; '
-                'use self.replace(...) to run other steps, or send this canvas without Arpeggio'
-            )
+            raise ChainChanged.of(request, name)
 
 
 def is_shown(request: Context) -> bool:

@@ -23,12 +23,13 @@ from kombu.exceptions import DecodeError
 
 from ..app_locks import release_singleton_lock
 from ..endings.ending import brief
-from ..shared_with_operator import BINARY_HEADER, FOLLOWS_HEADER, MERGED_HEADER, MERGED_INTO_FIELD
+from ..shared_with_operator import BINARY_HEADER, CANVAS_HEADER, FOLLOWS_HEADER, MERGED_HEADER, MERGED_INTO_FIELD
 from ..stand_ins.children import add_children
 from ..stand_ins.own_ends import with_own_end_held
 from .outcome import NOT_SHARED_BASES, Outcome, OutcomeNotShared, outcome_in
 
 if TYPE_CHECKING:
+    from ..sent_canvases.step_endings import StepEndings
     from .survivors import Survivors
 
 
@@ -40,7 +41,13 @@ class MergedFailure(Exception):
 
 
 def end_merged_calls(
-    survivors: Survivors, build: Callable[..., Any], name: str, task: Task, *args: Any, **options: Any
+    survivors: Survivors,
+    steps: StepEndings,
+    build: Callable[..., Any],
+    name: str,
+    task: Task,
+    *args: Any,
+    **options: Any,
 ) -> Any:
     trace_task = build(name, task, *args, **options)
 
@@ -48,7 +55,8 @@ def end_merged_calls(
     def trace_unless_merged(uuid: str, args: Any, kwargs: Any, request: Any = None) -> Any:
         if not request or MERGED_HEADER not in request:
             return trace_task(uuid, args, kwargs, request)
-        return _trace_merged(survivors, task, Context(request, args=args, kwargs=kwargs, called_directly=False))
+        context = Context(request, args=args, kwargs=kwargs, called_directly=False)
+        return _trace_merged(survivors, steps, task, context)
 
     return trace_unless_merged
 
@@ -65,7 +73,7 @@ def name_survivor(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> An
     return {**meta, MERGED_INTO_FIELD: into}
 
 
-def _trace_merged(survivors: Survivors, task: Task, request: Context) -> Any:
+def _trace_merged(survivors: Survivors, steps: StepEndings, task: Task, request: Context) -> Any:
     began = time.monotonic()
     try:
         outcome = outcome_in(request.get(MERGED_HEADER), task, bool(request.get(BINARY_HEADER)))
@@ -80,7 +88,7 @@ def _trace_merged(survivors: Survivors, task: Task, request: Context) -> Any:
         task.app.loader.on_task_init(request.id, task)
         # The merged call may be a task in the replacement of another unique call.
         survivors.report(task, request, None if outcome.status == states.REVOKED else outcome)
-        outcome = _end(task, request, outcome)
+        outcome = _end(steps, task, request, outcome)
     finally:
         signals.task_postrun.send(**about, retval=outcome.result, state=outcome.status)
         _task_stack.pop()
@@ -93,12 +101,13 @@ def _trace_merged(survivors: Survivors, task: Task, request: Context) -> Any:
     return trace.trace_ok_t(_info_of(outcome), trace.TraceInfo(outcome.status, outcome.result), seconds, None)
 
 
-def _end(task: Task, request: Context, outcome: Outcome) -> Outcome:
+def _end(steps: StepEndings, task: Task, request: Context, outcome: Outcome) -> Outcome:
     # Later releases store a result if the message asks for it.
     is_ignored = getattr(trace, 'get_actual_ignore_result', lambda *_: task.ignore_result)(task, request)
     try:
         if outcome.status == states.SUCCESS:
             add_children(task)
+            steps.claim_success(task)
             _send_what_follows(task, request, outcome.result)
             task.backend.mark_as_done(request.id, outcome.result, request, not is_ignored)
         elif outcome.status == states.REVOKED:
@@ -137,7 +146,8 @@ def _store_own_end(task: Task, outcome: Outcome) -> None:
         raise Ignore
 
     try:
-        with_own_end_held(task, store) if task.request.get(FOLLOWS_HEADER) else store()
+        is_step = task.request.get(FOLLOWS_HEADER) or task.request.get(CANVAS_HEADER)
+        with_own_end_held(task, store) if is_step else store()
     except Ignore:
         return
 

@@ -24,6 +24,7 @@ from ..message_origin import origin_of
 from ..on_rabbitmq.book_entries import entry_of
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
+from ..sent_canvases.step_endings import StepEndings
 from ..unique.survivors import Survivors
 from .faults import Fault, envelope_in, fault_in, fault_in_envelope
 
@@ -36,9 +37,10 @@ UNDECODED = ('MalformedBody', 'UnsupportedCompression')
 class Screening:
     _app: Celery = None
 
-    def __init__(self, books: Books, survivors: Survivors) -> None:
+    def __init__(self, books: Books, survivors: Survivors, canvas_steps: StepEndings) -> None:
         self._books = books
         self._survivors = survivors
+        self._canvas_steps = canvas_steps
 
     def screen_messages(
         self, create_handler: Callable[..., Any], consumer: Consumer, *args: Any, **kwargs: Any
@@ -73,6 +75,7 @@ class Screening:
         text = dumps(message._raw) if hasattr(message, '_raw') else message_in(entry_of(message, queue))
         if not self._keep(queue, fault, text):
             return  # Without an acknowledgement the message comes again.
+        self._canvas_steps.claim_dropped(message.headers)
         if fault.reason in UNDECODED:
             message.ack()
         else:

@@ -84,6 +84,7 @@ def work(self, *args, at, fails=False, gives=None, retries=0, large=False, **mor
     seen.update(queue=request.delivery_info['routing_key'], priority=request.delivery_info['priority'] or 0)
     seen.update({key: request.get(key) == HIDDEN for key in ('argsrepr', 'kwargsrepr')})
     note(at, 'calls', seen)
+    notes.sadd(f'test:senders:{at.split("/")[0]}', 'workers' if request.get('arpeggio_canvas') else 'others')
     if request.retries < retries:
         raise self.retry(countdown=0)
     if fails:
@@ -232,7 +233,12 @@ class Observer:
             result = result_from_tuple(sent['result'], app)
             facts['canvas tree'] = self._tree(result)
             facts['canvas outcome'] = self._outcome(result)
-        return {'facts': facts, **{key: sent.get(key) for key in ('traits', 'workflow', 'mayBeNative')}}
+        # After a failure the engine takes a run over, and may send the callbacks of a member that ends later.
+        sent['isWorkerDriven'] = notes.smembers(f'test:senders:{self._run}') == {b'workers'}
+        return {
+            'facts': facts,
+            **{key: sent.get(key) for key in ('traits', 'workflow', 'mayBeNative', 'isWorkerDriven')},
+        }
 
     def _name(self, task_id):
         return task_id and self._names.get(task_id, 'no task that ran')

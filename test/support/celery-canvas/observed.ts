@@ -11,6 +11,7 @@ export interface Observed {
   readonly traits: Readonly<Record<string, unknown>>;
   readonly workflow: string | null;
   readonly mayBeNative: boolean;
+  readonly isWorkerDriven: boolean;
 }
 
 /** The package copies these habits of Celery, which a written Workflow does not have. */
@@ -36,15 +37,14 @@ interface Fact {
   readonly installed: Observed;
 }
 
-/** The differences that docs/celery/arpeggio-celery.md lists. */
-const named: readonly ((fact: Fact) => boolean)[] = [
+type Difference = (fact: Fact) => boolean;
+
+/** The differences that docs/celery/arpeggio-celery.md lists for every run. */
+const ofAllRuns: readonly Difference[] = [
   // Which member of a header ends last is chance, in Celery too.
   ({ word, task, native, installed }) =>
     word === 'parent_id' && [native, installed].every((run) => first(run, parentOf(run, task), 'group') === true),
   ({ word, task, installed }) => word === 'root_id' && followsMember(installed, task),
-  // Celery also sets a group for a chord's body, and for the callbacks of a task that has several.
-  ({ word, task, canvas, installed }) =>
-    ['group', 'group_index'].includes(word) && first(installed, task, 'group') === false && !isMember(canvas, task),
   // In a chain, Celery drops the priority of a chord's body.
   ({ word, task, canvas, native, installed }) =>
     word === 'priority' &&
@@ -53,8 +53,17 @@ const named: readonly ((fact: Fact) => boolean)[] = [
     isInBody(canvas, task),
 ];
 
+/** Those that it lists for a run that the engine drives. */
+const ofEngine: readonly Difference[] = [
+  ...ofAllRuns,
+  // Celery also sets a group for a chord's body, and for the callbacks of a task that has several.
+  ({ word, task, canvas, installed }) =>
+    ['group', 'group_index'].includes(word) && first(installed, task, 'group') === false && !isMember(canvas, task),
+];
+
 /** One line for each fact that differs without being named above. */
 export function unnamedDifferences(canvas: Canvas, native: Observed, installed: Observed): readonly string[] {
+  const named = installed.isWorkerDriven ? ofAllRuns : ofEngine;
   return Object.keys({ ...native.facts, ...installed.facts }).flatMap((key) => {
     const [task = '', word = ''] = key.split(' ');
     const isOfCalls = task !== 'canvas' && word !== 'stored';

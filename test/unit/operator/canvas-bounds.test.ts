@@ -14,20 +14,15 @@ const queueWith = (canvases: object): TaskQueue => ({
   spec: { ...canvasFacts.queue.spec, canvases },
 });
 
-test.each<{ why: string; canvases?: object; load?: Partial<Load>; small?: object; kind?: 'Inner'; room: object }>([
-  { why: 'small runs fill no default bound', small: { running: 100_000 }, room: { bound: undefined, places: 100 } },
-  { why: 'owed runs get places first', small: { owed: 1 }, room: { bound: undefined, places: 0 } },
-  { why: 'a written bound counts them', canvases: { maxRunning: 2 }, small: { running: 2 }, room: { runs: 0 } },
+test.each<{ why: string; canvases?: object; load?: Partial<Load>; owesRecords?: true; kind?: 'Inner'; room: object }>([
+  { why: 'owed runs get places first', owesRecords: true, room: { bound: undefined, places: 0 } },
+  { why: 'a written bound counts all runs', canvases: { maxRunning: 2 }, load: { running: 2 }, room: { runs: 0 } },
   { why: 'a full engine leaves small runs', load: { live: 10_000 }, room: { bound: 'TooManyRuns', runs: Infinity } },
   { why: 'inner canvases have more', load: { live: 10_000 }, kind: 'Inner', room: { engineRuns: 10_000 } },
   { why: 'but not without end', load: { live: 20_000 }, kind: 'Inner', room: { engineRuns: 0, places: 0 } },
   { why: 'a Workflow would wait for memory', load: { unadmitted: 1 }, room: { lacksMemory: true, places: 0 } },
-  { why: 'a hand-over waits for memory', small: { isCrowded: true }, room: { lacksMemory: true, runs: Infinity } },
-])('the room of a queue: $why', ({ canvases = {}, load, small, kind = 'Any' as const, room }) => {
-  const loads = {
-    ...{ objects: noLoad(), objectless: { ...noLoad(), ...load } },
-    small: { running: 0, owed: 0, isCrowded: false, ...small },
-  };
+])('the room of a queue: $why', ({ canvases = {}, load, owesRecords = false, kind = 'Any' as const, room }) => {
+  const loads = { objects: noLoad(), objectless: { ...noLoad(), ...load }, owesRecords };
   expect(roomOf(queueWith(canvases), loads, kind)).toMatchObject(room);
 });
 

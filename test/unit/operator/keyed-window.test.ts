@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { mostParked, type LinesFacts } from '#core/workflow/decide/share-window.ts';
-import { guestsInWindow } from '#operator/runs/window/bid.ts';
 import { usualPriority, Window } from '#operator/runs/window/window.ts';
 import { HandClock } from '../../support/hand-clock.ts';
 
@@ -31,7 +30,6 @@ test('a map of a million tasks that wait for their key parks a bounded number, a
   expect(fill('quiet', 3)).toBe(3);
   // Two portions of the 36 messages that may wait.
   expect(fill('also loud', 1_000_000)).toBe(72);
-  expect(fill(guestsInWindow, 100_000)).toBeCloseTo(mostParked, -3);
 });
 
 test('keys get their turns also if all tasks can begin, and a first portion shows how large they are', () => {

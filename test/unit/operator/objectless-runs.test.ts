@@ -8,8 +8,6 @@ import { Allowance } from '#operator/objectless/allowance.ts';
 import type { ObjectlessOptions } from '#operator/objectless/objectless-options.ts';
 import { ObjectlessRuns } from '#operator/objectless/objectless-runs.ts';
 import { newObjectlessUid, tagOf } from '#operator/objectless/objectless-uid.ts';
-import { Window } from '#operator/runs/window/window.ts';
-import { HandClock } from '../../support/hand-clock.ts';
 
 const queueIn = (namespace: string): TaskQueue =>
   ({
@@ -26,10 +24,9 @@ afterEach(() => {
 async function operate(store: MemoryObjectlessStore, objects = new Map<string, object>()): Promise<ObjectlessRuns> {
   const subscribe = () => () => undefined;
   const queues = [queueIn('shop'), queueIn('bank')];
-  const ready = { state: 'Ready', connection: { ref: { namespace: 'shop', name: 'main' } } };
-  const clock = new HandClock();
-  const window = new Window({ clock, capacityOf: () => undefined, onRoom: () => undefined });
-  const engine = { host: { clock, storeClock: clock, window, welcome: () => undefined } };
+  const connection = { ref: { namespace: 'shop', name: 'main' }, broker: { traits: {} } };
+  const ready = { state: 'Ready', connection };
+  const engine = { ports: {}, onUnknownRun: subscribe, storeNowMs: () => 0 };
   const runs = new ObjectlessRuns({
     reflectors: {
       workflows: { subscribe, get: (key: string) => objects.get(key) },
@@ -39,6 +36,8 @@ async function operate(store: MemoryObjectlessStore, objects = new Map<string, o
     connections: { subscribe, get: () => ready },
     engines: { engines: () => [], onOpen: subscribe, get: () => ({ engine }) },
     ...{ config: { memoryBytes: 2 ** 30 }, nowMs: () => 0, timers: processTimers, isLeading: () => true },
+    history: { addAll: () => undefined },
+    log: console,
     storeOn: () => Promise.resolve(store),
   } as unknown as ObjectlessOptions);
   opened.push(runs);

@@ -31,18 +31,13 @@ async function watch(
   };
   const unwanted = new DeletedNamespaces();
   const workflows = { list: () => [workflowOf('other', deletedAt, '00000000000b')] };
-  const homes: Record<string, { readonly home: string }> = {
-    '00000000000a': { home: 'ml' },
-    '00000000000c': { home: 'other' },
-  };
-  const smallRun = (run48: string, home = homes[run48]?.home) =>
-    homes[run48]?.home === home ? homes[run48] : undefined;
+  const drivenOutside = () => Promise.resolve(new Set(['00000000000c']));
   const namespace = JSON.stringify({ metadata: { deletionTimestamp: namespaceDeletedAt } });
   const bench = benchOf(
     { stopUnwantedTasks },
     {
       ...{ deletedNamespaces: unwanted, reflectors: { pods: { group: () => [pod] }, workflows } },
-      ...{ client: { call: () => Promise.resolve(namespace) }, objectless: { list: () => [], smallRun } },
+      ...{ client: { call: () => Promise.resolve(namespace) }, objectless: { list: () => [], drivenOutside } },
     },
   );
   unwanted.subscribe((name) => told.push(name));

@@ -1,7 +1,7 @@
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
 import { deleteCanvasWorkflows, withChainClient } from '../canvas-queue.ts';
-import { cpuSeconds } from '../process-usage.ts';
+import { cpuSeconds, machineCpuSeconds } from '../process-usage.ts';
 import type { Row, Turns, Values } from '../row.ts';
 import { sentAndRead, type ChainClient, type Chains } from '../sent-and-read.ts';
 import { counted, repeats, sized, waitMs } from '../size.ts';
@@ -22,6 +22,12 @@ export const smallChainsRow: Row = {
       better: 'Lower',
       ratioTarget: { times: 1.2, of: ['BullMQ'] },
       note: 'beside it as many flows of three nested jobs; both clients make one call for each chain, 32 at a time, and wait in the same way',
+    },
+    {
+      key: 'cpu',
+      what: 'processor time for each of these chains: whole machine, with client and Redis',
+      unit: 'µs',
+      better: 'Lower',
     },
     {
       key: 'operatorCpu',
@@ -67,7 +73,10 @@ async function inRounds(
 ): Promise<Values> {
   const count = sized(options, chains);
   await round({ count: repeats(options, warmUps) });
-  const values = await turns.inTurns(() => round({ count }));
+  const values = await turns.inTurns(async () => {
+    const before = machineCpuSeconds();
+    return { ...(await round({ count })), cpu: ((machineCpuSeconds() - before) / count) * 1e6 };
+  });
   const { all = Number.NaN, operatorCpu } = await turns.inTurns(() => round({ count, doesTenthFail: true }));
   return { ...values, failing: all, ...(operatorCpu === undefined ? {} : { failingCpu: operatorCpu }) };
 }

@@ -49,8 +49,10 @@ export const waitingRow: Row = {
     const { api, namespace } = bench;
     await afresh(bench);
     await namespace.create('TaskQueue', withoutWorkers, {});
+    await namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
     const values = await withChainClient(bench, canvasQueue, (client) => measure(bench, client));
-    await api.expect('DELETE', `${collectionPath(resources.taskQueues, namespace.name)}/${withoutWorkers}`);
+    for (const resource of [resources.workerPools, resources.taskQueues])
+      await api.expect('DELETE', `${collectionPath(resource, namespace.name)}/${withoutWorkers}`);
     await afresh(bench);
     return values;
   },

@@ -1,3 +1,4 @@
+import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { AskWhereKnown } from '#io/brokers/task-places.ts';
 import { UnknownTasks } from '#worker/runtime/unknown-tasks.ts';
@@ -11,6 +12,8 @@ export interface IntakeOptions {
   readonly ask: AskWhereKnown;
   readonly passOn: (delivery: Delivery, text: string) => Promise<void>;
   readonly rest: (ms: number) => Promise<void>;
+  /** Returns a function that cancels it. */
+  readonly timer: (ms: number, run: () => void) => () => void;
   readonly nowMs: () => number;
   readonly isDraining: () => boolean;
 }
@@ -21,11 +24,31 @@ const silentLog = { debug: () => undefined, info: () => undefined, warn: () => u
 export class Intake {
   readonly #options: IntakeOptions;
   readonly #unknown: UnknownTasks;
+  /** By id: how to wake the messages that wait for their eta. */
+  readonly #early = new Map<string, () => void>();
 
   constructor(options: IntakeOptions) {
     this.#options = options;
     const { ask, nowMs } = options;
     this.#unknown = new UnknownTasks({ ask, nowMs, log: silentLog });
+  }
+
+  /** As in Celery, such a message stays with its worker and takes no slot. Returns false if it is due. */
+  holdsUntilEta({ id, eta }: TaskMessage, begin: () => void): boolean {
+    const earlyMs = eta === null ? 0 : Date.parse(eta) - this.#options.nowMs();
+    if (earlyMs <= 0) return false;
+    const wake = (): void => {
+      stop();
+      this.#early.delete(id);
+      begin();
+    };
+    const stop = this.#options.timer(earlyMs, wake);
+    this.#early.set(id, wake);
+    return true;
+  }
+
+  wake(ids: ReadonlySet<string>): void {
+    for (const id of ids) this.#early.get(id)?.();
   }
 
   /** Undefined when it is for others: it has been passed on, or goes back when this worker leaves. */

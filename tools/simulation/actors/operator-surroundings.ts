@@ -3,7 +3,6 @@ import type { Census } from '#io/brokers/census.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { EventNote } from '#io/kube/event-recorder.ts';
 import type { Lease } from '#io/kube/lease.ts';
-import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import type { RunSettings } from '#operator/runs/ports/run-settings.ts';
 import type { Chance } from '../kernel/chance.ts';
@@ -11,7 +10,6 @@ import type { Faults } from '../kernel/faults.ts';
 import type { LinkOptions, Server } from '../kernel/link.ts';
 import type { Timeline } from '../kernel/timeline.ts';
 import type { PoolPorts } from '../pools/pool-ports.ts';
-import type { ObjectlessWitness } from '../sent/canvas-parts.ts';
 import type { FakeApiServer } from '../servers/fake-api-server.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';
 import type { StoreWitness } from '../servers/redis-ports.ts';
@@ -54,11 +52,6 @@ export interface OperatorSurroundings {
   readonly kube: (client: KubeClient) => KubeClient;
   /** Present where the operator scales a pool: then it follows queues, pools, Deployments and pods at the API server. */
   readonly pool?: PoolPorts | undefined;
-  /** Celery clients send canvases. */
-  readonly takesCanvases: boolean;
-  /** Who sees what is written of their runs, and what planted bugs make of that store. */
-  readonly objectless: {
-    readonly witness: ObjectlessWitness | undefined;
-    readonly planted: ((store: ObjectlessStore) => ObjectlessStore) | undefined;
-  };
+  /** The tasks of the canvases that Celery clients send. Undefined if they send none. */
+  readonly sentTasks: readonly string[] | undefined;
 }

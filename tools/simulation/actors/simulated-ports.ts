@@ -1,6 +1,5 @@
 import { defined } from '#core/base/defined.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
-import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { RunEngine } from '#operator/runs/run-engine.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
@@ -39,7 +38,7 @@ export class SimulatedPorts {
       ...this.#depths(),
       open: this.opener.open,
       engineOn: (...given) => this.#engineOn(...given),
-      objectlessOn: () => Promise.resolve(this.#objectless()),
+      objectlessOn: () => Promise.resolve(linkedObjectless(home, this.#linkTo(home, failures.broker))),
       resultsOn: () => this.#results(),
       pastRuns: linkedPastRuns(home, this.#linkTo(home, failures.broker)),
       newToken: () => `${this.#actor.name} ${timeline.nowMs} ${(this.#tokens += 1)}`,
@@ -48,10 +47,10 @@ export class SimulatedPorts {
 
   /** Where no pool is scaled, the queues of tasks are not read. */
   #depths(): Pick<TermPorts, 'readDepths' | 'pollEveryMs'> {
-    const { pool, broker, takesCanvases } = this.#around;
+    const { pool, broker, sentTasks } = this.#around;
     const linkTo = (server: FakeRedis): Link => this.#linkTo(server, failures.broker);
     if (pool !== undefined) return pool.termPorts(this.#actor, linkTo);
-    if (takesCanvases) return canvasDepths(broker, linkTo(broker));
+    if (sentTasks !== undefined) return canvasDepths(broker, linkTo(broker));
     return {
       pollEveryMs: Infinity,
       readDepths: () => Promise.resolve({ waiting: new Map(), held: new Map(), leases: [] }),
@@ -59,22 +58,14 @@ export class SimulatedPorts {
   }
 
   #broker(): Partial<OperatorBroker> {
-    const { pool, broker, revoke } = this.#around;
+    const { pool, broker, revoke, sentTasks } = this.#around;
     const link = this.#linkTo(broker, failures.broker);
     return {
+      ...(sentTasks && linkedRunBroker(broker, link, this.#around, 'Starter')),
       ...pool?.brokerOver(link),
       revoke: (ids) => link.call('revoke', () => revoke(ids)),
-      openCanvases: () => linkedCanvases(broker, this.#linkTo(broker, failures.broker)),
+      openCanvases: () => linkedCanvases(broker, this.#linkTo(broker, failures.broker), sentTasks ?? []),
     };
-  }
-
-  #objectless(): ObjectlessStore {
-    const {
-      home,
-      objectless: { witness, planted },
-    } = this.#around;
-    const store = linkedObjectless(home, this.#linkTo(home, failures.broker), { client: this.#actor, witness });
-    return planted?.(store) ?? store;
   }
 
   #results(): ResultStore {

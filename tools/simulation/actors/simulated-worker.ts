@@ -1,4 +1,5 @@
 import { defined } from '#core/base/defined.ts';
+import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
@@ -12,6 +13,8 @@ import { Actor } from '../kernel/actor.ts';
 import { Link } from '../kernel/link.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { Violation } from '../oracle/violation.ts';
+import { isDriven, StepSettler } from '../sent/step-settler.ts';
+import type { FakeRedis } from '../servers/fake-redis.ts';
 import { failures } from '../servers/redis-ports.ts';
 import { revoked, runMessage, statuses, type BodyEnd, type Called, type Performed } from './run-message.ts';
 import { withValues } from './with-values.ts';
@@ -50,6 +53,7 @@ export class SimulatedWorker {
   /** Tags of what it will never finish. */
   readonly #hung = new Set<string>();
   readonly #intake: Intake;
+  readonly #steps: StepSettler;
   #isDraining = false;
   #wake: (() => void) | undefined;
 
@@ -61,6 +65,14 @@ export class SimulatedWorker {
     this.#toBroker = new Link({ ...common, server: around.broker, failure: failures.broker });
     this.#toResults = new Link({ ...common, server: around.results, failure: failures.results });
     const { isCelery, isOld = false, podUid } = settings;
+    this.#steps = new StepSettler(
+      {
+        actor: this.actor,
+        call: (server, what, perform) => this.#untilDone(what, perform, server),
+        mayDie: () => (this.#diesHere('WorkerDiesBeforeResult') ? this.#never() : Promise.resolve()),
+      },
+      around,
+    );
     this.#intake = new Intake({
       ...{ isCelery, isOld },
       ask: (asked) =>
@@ -69,6 +81,7 @@ export class SimulatedWorker {
         ),
       passOn: (delivery, text) => this.#untilDone('pass on', () => this.#passOn(delivery, text)),
       rest: (ms) => this.#rest(ms, 'asks again'),
+      timer: (ms, run) => around.timeline.timer(ms, this.actor, 'eta', run),
       nowMs: () => epochMs + around.timeline.nowMs,
       isDraining: () => this.#isDraining,
     });
@@ -140,6 +153,7 @@ export class SimulatedWorker {
   /** Does not begin these, and ends the one that it runs, if the chance says that it can be stopped. */
   revoke(ids: ReadonlySet<string>): void {
     for (const id of ids) this.#revoked.add(id);
+    this.#intake.wake(ids);
     for (const { id, interrupt } of [...this.#running.values()])
       if (ids.has(id) && this.#around.chance.happens(0.7)) interrupt();
   }
@@ -249,16 +263,24 @@ export class SimulatedWorker {
   }
 
   async #work(delivery: Delivery): Promise<void> {
-    const { faults, begins } = this.#around;
     const taken = await this.#intake.takeUp(delivery);
     if (taken === undefined) return;
+    const begin = (): void => void (this.#isDraining || this.#begin(delivery, taken));
+    if (this.#revoked.has(taken.message.id) || !this.#intake.holdsUntilEta(taken.message, begin))
+      await this.#begin(delivery, taken);
+  }
+
+  async #begin(delivery: Delivery, taken: TakenUp): Promise<void> {
+    const { faults, begins } = this.#around;
     const { message, given } = taken;
     begins(delivery.text, taken);
     if (this.#diesHere('WorkerDiesBeforeTask')) return this.#never();
     if (this.settings.tellsStart && given === undefined)
       await this.#store({ id: message.id, status: 'STARTED', text: 'null' });
     if (faults.strike('WorkerThoughtDead', this.actor.name) !== undefined) this.#around.thoughtDead(this);
+    const stopNotes = isDriven(message) ? this.#steps.noteRunning(message, delivery.queue) : undefined;
     const result = await this.#performed(taken, delivery.tag);
+    stopNotes?.();
     const report = reportOf(message, result);
     this.#noteEnd(delivery.tag, report);
     if (report !== undefined) await this.#report(message.id, report);
@@ -273,7 +295,8 @@ export class SimulatedWorker {
   async #settle(delivery: Delivery, message: TaskMessage, result: Performed): Promise<void> {
     const { timeline } = this.#around;
     if (this.#diesHere('WorkerDiesBeforeResult')) return this.#never();
-    await this.#store(result, stepIdOf(message), delivery.tag);
+    if (isDriven(message) && result.status !== 'RETRY') await this.#steps.settle(delivery, message, result);
+    else await this.#store(result, stepIdOf(message), delivery.tag);
     const again = result.status === 'RETRY' ? calledAgain(message, epochMs + timeline.nowMs) : [];
     if (again.length > 0) await this.#untilDone('publish again', () => this.#publish(again));
     if (this.#diesHere('WorkerDiesBeforeAck')) return this.#never();
@@ -378,11 +401,10 @@ export class SimulatedWorker {
   }
 
   #run({ message, given: end }: TakenUp, isTooLong: boolean): Performed {
-    const { execute, hasFailed, results, keys } = this.#around;
-    const { id, retries } = message;
+    const { execute, hasFailed, results } = this.#around;
     const given = defined({ given: end });
-    const plain = decodeTaskId(id) === undefined ? keys?.execute({ id, retries, ...given }) : undefined;
-    if (plain !== undefined) return { id, status: statuses[plain.end], text: plain.text };
+    const plain = decodeTaskId(stepIdOf(message)) === undefined ? this.#runPlain(message, given) : undefined;
+    if (plain !== undefined) return { id: message.id, status: statuses[plain.end], text: plain.text };
     const storedText = (of: string): string => results.data.results.texts.get(of) ?? '';
     const call = (called: Called): BodyEnd => execute({ ...called, ...given });
     try {
@@ -394,6 +416,15 @@ export class SimulatedWorker {
     }
   }
 
+  /** A call that is no step of a run: a client's own, or an errback that a worker has sent. */
+  #runPlain({ id, task, argsText, retries }: TaskMessage, given: Pick<TakenUp, 'given'>): BodyEnd | undefined {
+    const { keys, sent } = this.#around;
+    return (
+      keys?.execute({ id, retries, ...given }) ??
+      sent?.execute({ task, args: elements(argsText) ?? [], retries, ...given })
+    );
+  }
+
   async #store({ id, status, text, isReference }: Performed, stepId = id, tag?: string): Promise<void> {
     const dateDone = '2026-01-01T00:00:00+00:00';
     const traceback = status === 'FAILURE' ? 'tb\n' : null;
@@ -401,19 +432,22 @@ export class SimulatedWorker {
     const ids = this.settings.isCelery || stepId === id || decodeTaskId(id) !== undefined ? [id] : [id, stepId];
     const meta = { status, resultText: text as JsonText, traceback, dateDone, isReference };
     const writes = ids.map((each) => ({ id: each, text: encodeResultMeta({ id: each, ...meta }) }));
-    await this.#untilDone('store result', () => {
-      if (tag !== undefined) this.#around.keys?.witness.storing(tag);
-      return this.#around.results.change(({ results }) => results.store(writes));
-    });
+    await this.#untilDone(
+      'store result',
+      () => {
+        if (tag !== undefined) this.#around.keys?.witness.storing(tag);
+        return this.#around.results.change(({ results }) => results.store(writes));
+      },
+      this.#around.results,
+    );
   }
 
   /** As workers do: whatever the broker says, again, until it is done. */
-  async #untilDone(what: string, perform: () => unknown): Promise<void> {
-    const link = what === 'store result' ? this.#toResults : this.#toBroker;
+  async #untilDone<T>(what: string, perform: () => T | Promise<T>, server?: FakeRedis): Promise<T> {
+    const link = server === this.#around.results ? this.#toResults : this.#toBroker;
     for (;;) {
       try {
-        await link.call(what, perform);
-        return;
+        return await link.call(what, perform);
       } catch {
         await this.#rest(500, 'again');
       }

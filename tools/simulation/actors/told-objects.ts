@@ -24,9 +24,11 @@ export class ToldObjects {
   };
 
   /** The operator hears of a TaskQueue; and, unless unmodified Celery serves it, of a WorkerPool. */
-  tellQueue(name: string, isCelery: boolean): void {
+  tellQueue(name: string, isCelery: boolean, continuesCanvases: boolean): void {
     this.copies.taskQueues.put(objectOf(name, { connection: secretName.name }) as TaskQueue);
-    if (!isCelery) this.copies.workerPools.put(objectOf(`pool-${name}`, { queues: [name] }) as WorkerPool);
+    const status = continuesCanvases && { status: { continuesCanvases, observedGeneration: 1 } };
+    const pool = { ...objectOf(`pool-${name}`, { queues: [name] }), ...status };
+    if (!isCelery) this.copies.workerPools.put(pool as WorkerPool);
   }
 
   tellCanvasQueue({ workflowAfterMs, maxRunning }: SentSwarm): void {

@@ -16,7 +16,7 @@ import { judgeRefusal } from '../oracle/refusal-judge.ts';
 import type { Execution } from '../oracle/workflow-case.ts';
 import type { BodyEnd, Called } from './run-message.ts';
 import { SimulatedWorker } from './simulated-worker.ts';
-import type { KeySurroundings, WorkerSettings } from './worker-surroundings.ts';
+import type { KeySurroundings, SentSurroundings, WorkerSettings } from './worker-surroundings.ts';
 
 type AttemptPlace = Pick<Execution, 'round' | 'step' | 'member' | 'attempt'>;
 
@@ -38,8 +38,8 @@ type WorkerPlace = Pick<WorkerSettings, 'podUid' | 'queues' | 'slots' | 'prefetc
 
 /** All worker pods, the bodies of their tasks, and what the cluster does when one dies. */
 export class WorkerFleet {
-  /** Runs the tasks in a world whose canvases come from a Celery client. */
-  executeSent: ((called: Called) => BodyEnd) | undefined;
+  /** Set in a world whose canvases come from a Celery client. */
+  sent: SentSurroundings | undefined;
   /** Set in a world with rules by key. */
   keys: KeySurroundings | undefined;
   readonly #world: Surroundings;
@@ -64,6 +64,10 @@ export class WorkerFleet {
   /** The tags of the tasks that living workers have, and have not run to their end. */
   get workingTags(): ReadonlySet<string> {
     return new Set(this.#workers.flatMap(({ workingTags }) => [...workingTags]));
+  }
+
+  get workers(): readonly SimulatedWorker[] {
+    return this.#workers;
   }
 
   start(): void {
@@ -167,10 +171,11 @@ export class WorkerFleet {
         chance: this.#chance.split(`${podUid}/${(this.#started += 1)}`),
         witness: undefined,
         keys: this.keys,
+        sent: this.sent,
         looks: () => this.#world.oracle.onLook(),
         claimed: (delivery) => this.#world.oracle.claimed(delivery),
         execute: (called) => this.#executeAny(called),
-        hasFailed: (id) => this.#hasFailed(id),
+        hasFailed: (id) => this.sent?.hasFailed(id) ?? this.#hasFailed(id),
         isGreedy: (id) => this.#isGreedy(id),
         begins: (text, { message, given, isMerged = false, isRefused = false }) => {
           judgeRefusal(this.#world, message.task, isRefused);
@@ -235,7 +240,7 @@ export class WorkerFleet {
 
   #executeAny(called: Called): BodyEnd {
     const { home, faults, timeline } = this.#world;
-    const end = this.executeSent?.(called) ?? this.#execute(called);
+    const end = this.sent?.execute(called) ?? this.#execute(called);
     const vanishes = faults.strike('ResultVanishes', 'results');
     if (vanishes !== undefined) {
       timeline.in(faults.duration(vanishes, 0, 3_000), home.actor, 'a result vanishes', () => {

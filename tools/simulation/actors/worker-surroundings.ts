@@ -1,3 +1,4 @@
+import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { Chance } from '../kernel/chance.ts';
 import type { Faults } from '../kernel/faults.ts';
@@ -46,6 +47,14 @@ export interface KeySurroundings {
   readonly execute: (call: PlainCall) => BodyEnd;
 }
 
+/** Runs the tasks of canvases that a Celery client has sent, and sees the verdicts on their claims. */
+export interface SentSurroundings {
+  execute(called: Pick<Called, 'task' | 'args' | 'given' | 'retries'>): BodyEnd;
+  /** Whether the task of this message has failed in some execution. */
+  hasFailed(id: string): boolean;
+  claimed(verdict: ClaimVerdict): void;
+}
+
 /** `Worker`: the process as its owner is told of it. */
 export interface WorkerSurroundings<Worker> {
   readonly timeline: Timeline;
@@ -60,6 +69,8 @@ export interface WorkerSurroundings<Worker> {
   readonly execute: (called: Called) => BodyEnd;
   /** Undefined in a world without rules by key. */
   readonly keys: KeySurroundings | undefined;
+  /** Undefined in a world without a Celery client's canvases. */
+  readonly sent: SentSurroundings | undefined;
   readonly hasFailed: (id: string) => boolean;
   /** It takes more memory than its container has, whenever it runs. */
   readonly isGreedy: (id: string) => boolean;

@@ -82,7 +82,7 @@ export class CostOperator {
       get: () => this.#reading,
       subscribe: (listener: (change: DepthChange) => void) => (this.#listeners.add(listener), () => undefined),
     };
-    const objectless = { subscribe: () => () => undefined, smallRun: () => undefined };
+    const objectless = { subscribe: () => () => undefined, sentAtMs: () => undefined };
     const { signal: term } = new AbortController();
     const costs = openCosts({ ...deps, depths, objectless, nowMs }, term);
     const results = redis.client(linkToRedis(this.#around, this.actor, this.#options.witness));

@@ -17,6 +17,10 @@ interface Allowance {
 export const allowances = {
   LostAttempt: { promises: ['P2'], worlds: 0 },
   SentAgainFromOutbox: { promises: ['P3', 'P35'], worlds: 21 },
+  ContinuedTwice: { promises: ['P35'], worlds: 2 },
+  StepPresumedLost: { promises: ['P35'], worlds: 0 },
+  ErrbackTwice: { promises: ['P35'], worlds: 0 },
+  ErrbackLost: { promises: ['P34'], worlds: 0 },
   GivenUpUnsent: { promises: ['P3'], worlds: 2 },
   WithdrawnTooLate: { promises: ['P6'], worlds: 1 },
   NewRound: { promises: ['P4', 'P5', 'P15', 'P20', 'P33', 'P35', 'P36'], worlds: 268 },
@@ -39,6 +43,7 @@ export const allowances = {
   RestoredTwice: { promises: ['P4', 'P33'], worlds: 0 },
   EitherEnd: { promises: ['P4'], worlds: 0 },
   CanvasLost: { promises: ['P34', 'P36', 'P37'], worlds: 9 },
+  RecordLost: { promises: ['P34', 'P36', 'P37'], worlds: 4 },
   RequestForgotten: { promises: ['P34', 'P36', 'P37'], worlds: 0 },
   CanvasAgain: { promises: ['P35'], worlds: 0 },
 
@@ -52,7 +57,7 @@ export const allowances = {
   EarlyAfterSlowCall: { promises: ['P15'], worlds: 1 },
   UnevenAfterFault: { promises: ['P18', 'P19', 'P28', 'P30'], worlds: 7 },
   HandedBack: { promises: ['P18'], worlds: 0 },
-  RetriesComeBack: { promises: ['P18'], worlds: 0 },
+  DrivenBesideWindow: { promises: ['P18'], worlds: 8 },
   DeletedMessages: { promises: ['P18'], worlds: 1 },
   ExpiredAtOnce: { promises: ['P19'], worlds: 0 },
   WritesAfterFault: { promises: ['P11'], worlds: 1 },

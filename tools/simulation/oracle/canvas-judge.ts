@@ -5,10 +5,15 @@ import { decodeResultMeta, statusOf } from '#core/celery/result-meta.ts';
 import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
-import type { BodyEnd, Called } from '../actors/run-message.ts';
+import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
+import type { RecordEntry } from '#io/sent-canvases/memory/record-data.ts';
+import type { BodyEnd } from '../actors/run-message.ts';
+import type { SentSurroundings } from '../actors/worker-surroundings.ts';
+import { epochMs } from '../kernel/timeline.ts';
+import type { Publisher } from '../servers/fake-redis.ts';
 import { anyFault, hindering } from './aftermath.ts';
+import { drivenRun, strikingDrivenRuns } from './coverage.ts';
 import { SentTimes } from './sent-times.ts';
-import { SmallJudge } from './small-judge.ts';
 import { Violation } from './violation.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 import type { Surroundings } from '../surroundings.ts';
@@ -24,28 +29,32 @@ const retryText = '{"exc_type": "Retry", "exc_message": ["again"], "exc_module":
 
 /** Faults after which the operator must make a further attempt of a task. */
 const losingAttempts = /^(WorkerDies|WorkerHangs|WorkerThoughtDead|MessageVanishes|ResultVanishes|PodDrained)/;
+/** Faults that may hold up a sender or a worker between two of its calls. */
+const stalling = /^(Redis|RequestLost|AnswerLost|Slow|OperatorPause)/;
+const interrupting = new RegExp(`${stalling.source}|${losingAttempts.source}`);
 const losingKeys = /^(RunLost|ValuesLost|OutboxLost)/;
 
 /** After the last fault, a canvas that Redis may have lost is waited for so long. */
 const patienceMs = 180_000;
+/** Nobody restores a lost record or a worker's errback, so such a canvas has only the rest of its tasks to run. */
+const unrecordedPatienceMs = 30_000;
 
 /** A world goes on for so long after its last result, so that a second run or a late write is seen. */
 const quietMs = 3_000;
 
-/** Holds canvases of a Celery client to P34 to P37. It sees only what client, workers and API server see. */
-export class CanvasJudge {
+/** Holds canvases of a Celery client to P34 to P37. Its verdicts rest on what client, workers and API server see. */
+export class CanvasJudge implements SentSurroundings {
   readonly cases: readonly CanvasCase[];
-  readonly small: SmallJudge;
   readonly #times: SentTimes;
   readonly #world: Surroundings;
   readonly #sent: SentSwarm;
   #heardAtMs = 0;
+  #countedSpells = 0;
 
   constructor(world: Surroundings, sent: SentSwarm, cases: readonly CanvasCase[]) {
     this.#world = world;
     this.#sent = sent;
     this.cases = cases;
-    this.small = new SmallJudge(world);
     this.#times = new SentTimes(world, cases);
   }
 
@@ -71,8 +80,34 @@ export class CanvasJudge {
         for (const each of this.cases.filter(({ sentAtMs }) => sentAtMs < Infinity)) {
           each.lossesAtMs.push(timeline.nowMs);
           each.wasUnbegunAtLoss ||= each.pushed.length === 0;
+          each.hasLostRecord ||= each.recordStates.size > 0 && !this.#isStored(each);
         }
       };
+  }
+
+  /** Counts the states of records, and the faults that meet a live one. Call it after each happening. */
+  look(): void {
+    const { home, faults } = this.#world;
+    const { entries } = home.data.objectless.data.records;
+    const struck = faults.spells.slice(this.#countedSpells).filter(({ kind }) => strikingDrivenRuns.includes(kind));
+    this.#countedSpells = faults.spells.length;
+    for (const { name, recordStates } of this.cases) {
+      const entry = entries.get(name);
+      if (entry === undefined) continue;
+      if (entry.finished === undefined) for (const { kind } of struck) this.#count(kind);
+      for (const state of statesOf(entry)) if (!recordStates.has(state)) this.#count(state, recordStates);
+    }
+  }
+
+  hasFailed(id: string): boolean {
+    return this.cases.some((sent) => {
+      const { task = '' } = sent.pushed.find((each) => each.id === id || each.stepId === id) ?? {};
+      return sent.executionsOf(task).some(({ hasSucceeded }) => !hasSucceeded);
+    });
+  }
+
+  claimed(verdict: ClaimVerdict): void {
+    this.#count(verdict);
   }
 
   /** Nothing more is to be waited for. */
@@ -80,13 +115,14 @@ export class CanvasJudge {
     const { timeline } = this.#world;
     const isQuiet = timeline.nowMs - this.#heardAtMs >= quietMs;
     const isEnded = (each: CanvasCase): boolean => this.isGivenUp(each) || this.#faultOf(each) === undefined;
-    const isTidy = this.small.left === undefined || timeline.nowMs - this.#heardAtMs > patienceMs;
-    return isQuiet && this.cases.every(isEnded) && isTidy;
+    return isQuiet && this.cases.every(isEnded);
   }
 
   isGivenUp(sent: CanvasCase): boolean {
     const { timeline, swarm } = this.#world;
-    return sent.mayBeLost && timeline.nowMs > swarm.faultsEndMs + patienceMs;
+    return (
+      sent.mayBeLost && timeline.nowMs > swarm.faultsEndMs + (sent.hasLostRecord ? unrecordedPatienceMs : patienceMs)
+    );
   }
 
   /** Whether this run still waits for a cancel that was given up. P34 says whether that may be. */
@@ -101,7 +137,7 @@ export class CanvasJudge {
   }
 
   /** The body of a task runs. */
-  execute({ task: name, args, given, retries }: Called): BodyEnd {
+  execute({ task: name, args, given, retries }: Parameters<SentSurroundings['execute']>[0]): BodyEnd {
     const sent = this.#caseOf(name);
     const task = sent.canvas.tasks.find((each) => each.task === name)!;
     const isRight = compact(args.join()) === task.args.join();
@@ -112,25 +148,30 @@ export class CanvasJudge {
     );
     if (given !== undefined) return given;
     if (retries < task.retries) return { end: 'Retries', text: retryText };
-    if (name === sent.fate.failing && !sent.asked.has('Retry'))
-      return { end: 'Fails', text: `{"exc_type": "ValueError", "exc_message": ["${name}"], "exc_module": "builtins"}` };
-    sent.succeeded.add(name);
-    return { end: 'Succeeds', text: valueOf(task) };
+    const { home, timeline } = this.#world;
+    const hasSucceeded = name !== sent.fate.failing || sent.asked.has('Retry');
+    const stepIds = sent.pushed.filter((each) => each.task === name).map(({ stepId }) => stepId);
+    const wasStored = stepIds.some((id) => ends.has(statusOf(home.data.results.texts.get(id) ?? '')));
+    sent.executed.push({ task: name, hasSucceeded, wasStored, atMs: timeline.nowMs });
+    if (hasSucceeded) return { end: 'Succeeds', text: valueOf(task) };
+    return { end: 'Fails', text: `{"exc_type": "ValueError", "exc_message": ["${name}"], "exc_module": "builtins"}` };
   }
 
   /** A message of a task reached its queue. */
-  pushed(text: string): void {
+  pushed(text: string, by: Publisher): void {
     const message = decodeTaskMessage(text);
-    const fields = message.ok ? decodeTaskId(stepIdOf(message.value)) : undefined;
-    if (!message.ok || fields === undefined) {
-      this.#world.oracle.fail(new Violation('P35', `a message that names no step: ${text}`));
-      return;
-    }
-    const { id, headers } = message.value;
-    const task = taskCalledBy(message.value);
-    const [runUid = ''] = (JSON.parse(headers.get('arpeggio_key') ?? '""') as string).split('/');
+    if (!message.ok) throw new Violation('P35', `a message that no worker can read: ${text}`);
+    const [{ id, headers }, stepId, task] = [message.value, stepIdOf(message.value), taskCalledBy(message.value)];
     const sent = this.#caseOf(task);
-    const pushed = { task, id, runUid, round: fields.round, attempt: fields.attempt, atMs: this.#world.timeline.nowMs };
+    // An errback that a worker sends is a plain task, as in Celery.
+    const isPlain = by === 'Worker' && task.endsWith('link_error');
+    const fields = isPlain ? { round: 0, attempt: 0 } : decodeTaskId(stepId);
+    if (fields === undefined) throw new Violation('P35', `a message that names no step: ${text}`);
+    const [ownUid = ''] = (JSON.parse(headers.get('arpeggio_key') ?? '""') as string).split('/');
+    const [runUid, atMs] = [isPlain ? sent.pushed.at(-1)!.runUid : ownUid, this.#world.timeline.nowMs];
+    const dueAtMs = Math.max(atMs, etaOf(message.value));
+    const pushed = { task, id, stepId, runUid, round: fields.round, attempt: fields.attempt, by, atMs, dueAtMs };
+    if (by !== 'Engine') this.#count(`Sent by ${by}`);
     this.#judgeRepeat(sent, pushed);
     if (sent.pushed.every((each) => each.task !== task)) this.#times.judge(sent, pushed);
     sent.pushed.push(pushed);
@@ -138,9 +179,6 @@ export class CanvasJudge {
 
   /** Throws the `Violation` that was found. */
   judgeEnds(): void {
-    const { left } = this.small;
-    this.small.countFaults();
-    this.#world.oracle.findings.hold('P10', left === undefined, () => left ?? '');
     for (const sent of this.cases) {
       const { findings } = this.#world.oracle;
       const hasGivenIds = sent.canvas.tasks.some(({ id }) => id !== undefined);
@@ -151,24 +189,29 @@ export class CanvasJudge {
         this.#faultOfIds(sent),
         this.#faultOfObject(sent),
       ];
-      findings.hold('P34', end === undefined, () => `${sent.name} ${end ?? ''}`, {
+      findings.hold('P34', end === undefined, () => `${sent.label} ${end ?? ''}`, {
         LostAfterEnd: sent.isToldWithoutResult,
         ...lost,
       });
-      findings.hold('P34', left === undefined, () => `${sent.name} ${left ?? ''}`, lost);
-      if (hasGivenIds) findings.hold('P36', ids === undefined, () => `${sent.name}: ${ids ?? ''}`, lost);
-      findings.hold('P37', object === undefined, () => `${sent.name} ${object ?? ''}`, lost);
+      const handlers = this.#faultOfHandlers(sent);
+      findings.hold('P34', handlers === undefined, () => `${sent.label}: ${handlers ?? ''}`, {
+        ...lost,
+        ErrbackLost: this.#mayHaveLostErrback(sent),
+      });
+      findings.hold('P34', left === undefined, () => `${sent.label} ${left ?? ''}`, lost);
+      if (hasGivenIds) findings.hold('P36', ids === undefined, () => `${sent.label}: ${ids ?? ''}`, lost);
+      findings.hold('P37', object === undefined, () => `${sent.label} ${object ?? ''}`, lost);
       if (this.#isQuickSuccess(sent))
         findings.hold(
           'P37',
           sent.writes === 0,
-          () => `${sent.name} succeeded quickly, and caused ${sent.writes} writes`,
+          () => `${sent.label} succeeded quickly, and caused ${sent.writes} writes`,
         );
     }
   }
 
   /** A leader that stays writes back the live runs that Redis has lost. */
-  #excusesOf({ mayBeLost, wasUnbegunAtLoss, lossesAtMs, fate }: CanvasCase) {
+  #excusesOf({ mayBeLost, wasUnbegunAtLoss, hasLostRecord, lossesAtMs, fate }: CanvasCase) {
     const { aftermath } = this.#world.oracle;
     const unseating = this.#world.swarm.hasLease
       ? /^(Operator|TwoLeaders|Api|Slow|Request|Answer)/
@@ -178,33 +221,57 @@ export class CanvasJudge {
     );
     return {
       CanvasLost: mayBeLost && (wasUnbegunAtLoss || mayHaveNewLeader),
+      RecordLost: mayBeLost && hasLostRecord,
       RequestForgotten: mayBeLost && (fate.isCancelled || fate.isRetried || fate.isPromoted),
     };
   }
 
   #judgeRepeat(sent: CanvasCase, now: Pushed): void {
-    const { oracle, swarm } = this.#world;
-    const { aftermath } = oracle;
+    const { oracle } = this.#world;
     const { task, runUid, round, attempt } = now;
-    const hasLost = sent.lossesAtMs.length > 0 || aftermath.touches(losingKeys, sent.sentAtMs);
+    const hasLost = sent.lossesAtMs.length > 0 || oracle.aftermath.touches(losingKeys, sent.sentAtMs);
     const isSameRun = sent.pushed.every((each) => each.runUid === runUid);
-    oracle.hold('P35', isSameRun, () => `${sent.name} has a second run`, { CanvasAgain: sent.lossesAtMs.length > 0 });
+    oracle.hold('P35', isSameRun, () => `${sent.label} has a second run`, { CanvasAgain: sent.lossesAtMs.length > 0 });
     const before = sent.pushed.filter((each) => each.task === task && each.runUid === runUid);
-    const isCopy = before.some((each) => each.round === round && each.attempt === attempt);
-    oracle.hold('P35', !isCopy, () => `${task} is sent twice`, {
+    const original = before.find((each) => each.round === round && each.attempt === attempt);
+    const why = (): string => `${task} is sent by ${original?.by ?? ''}, and again by ${now.by}`;
+    oracle.hold('P35', original === undefined, why, {
       SentAgainAfterLoss: hasLost,
-      SentAgainFromOutbox: swarm.isElsewhere && aftermath.lasts(hindering),
+      ...(original?.by === now.by && this.#excusesOfCopy(sent, now)),
+      // Only the result of a failed step proves that its worker has sent the errbacks.
+      ErrbackTwice: task.endsWith('link_error') && oracle.aftermath.touches(interrupting, sent.sentAtMs),
     });
     if (before.length === 0) this.#judgeFirstId(sent, now, hasLost);
-    else if (!isCopy) {
-      const isRetried = task === sent.fate.failing && sent.asked.has('Retry');
-      oracle.hold(
-        'P35',
-        isRetried || aftermath.touches(losingAttempts, before.at(-1)!.atMs),
-        () => `${task} gets a further attempt without a cause`,
-        { NewRound: hasLost },
+    else if (original === undefined) this.#judgeFurtherAttempt(sent, before.at(-1)!, hasLost);
+  }
+
+  /** For a message that its publisher has sent before. */
+  #excusesOfCopy(sent: CanvasCase, { task, by }: Pushed) {
+    const {
+      oracle: { aftermath },
+      swarm,
+    } = this.#world;
+    const isChordMember = (name: string): boolean =>
+      sent.canvas.tasks.some((each) => each.needs.length > 1 && each.needs.includes(name));
+    const isRepeated = sent
+      .causesOf(task)
+      .some((need) =>
+        sent.executionsOf(need).some(({ wasStored }, nth) => nth > 0 && (!wasStored || isChordMember(need))),
       );
-    }
+    return {
+      SentAgainFromOutbox: by === 'Engine' && swarm.isElsewhere && aftermath.lasts(hindering),
+      ContinuedTwice: by === 'Worker' && (isRepeated || aftermath.lasts(/^(AnswerLost|ResultVanishes)/)),
+    };
+  }
+
+  #judgeFurtherAttempt(sent: CanvasCase, { task, atMs }: Pushed, hasLost: boolean): void {
+    const { oracle } = this.#world;
+    const isRetried = sent.asked.has('Retry') && task === sent.fate.failing;
+    const hasCause = isRetried || oracle.aftermath.touches(losingAttempts, atMs);
+    oracle.hold('P35', hasCause, () => `${task} gets a further attempt without a cause`, {
+      NewRound: hasLost,
+      StepPresumedLost: sent.recordStates.size > 0 && oracle.aftermath.touches(stalling, atMs),
+    });
   }
 
   #judgeFirstId({ canvas }: CanvasCase, { task, id, round, attempt }: Pushed, hasLost: boolean): void {
@@ -217,7 +284,9 @@ export class CanvasJudge {
 
   #faultOf(sent: CanvasCase): string | undefined {
     const end = sent.isToldWithoutResult ? undefined : this.#faultOfEnd(sent);
-    return end ?? this.#leftOf(sent) ?? this.#faultOfIds(sent) ?? this.#faultOfObject(sent);
+    const isLate = this.#world.timeline.nowMs > this.#world.swarm.faultsEndMs + unrecordedPatienceMs;
+    const handlers = isLate && this.#mayHaveLostErrback(sent) ? undefined : this.#faultOfHandlers(sent);
+    return end ?? this.#leftOf(sent) ?? this.#faultOfIds(sent) ?? handlers ?? this.#faultOfObject(sent);
   }
 
   #faultOfEnd({ id, heard, expectedEnd, canvas, fate }: CanvasCase): string | undefined {
@@ -233,18 +302,43 @@ export class CanvasJudge {
     const { home, broker } = this.#world;
     if (broker.data.canvases.some((text) => text.includes(id)))
       return 'has ended, and its message is still in the queue';
-    return home.data.objectless.data.entries.get(name)?.shelf === 'Live'
-      ? 'has ended, and still counts as live'
-      : undefined;
+    const { entries, records } = home.data.objectless.data;
+    const entry = records.entries.get(name);
+    if (entries.get(name)?.shelf === 'Live' || (entry !== undefined && entry.finished === undefined))
+      return 'has ended, and still counts as live';
+    return undefined;
   }
 
-  #faultOfIds({ canvas, heard, expectedEnd, succeeded }: CanvasCase): string | undefined {
+  #mayHaveLostErrback({ pushed, sentAtMs, lossesAtMs }: CanvasCase): boolean {
+    const hasPlainErrback = pushed.some(({ task, by }) => by === 'Worker' && task.endsWith('link_error'));
+    return (
+      hasPlainErrback && (lossesAtMs.length > 0 || this.#world.oracle.aftermath.touches(/^MessageVanishes/, sentAtMs))
+    );
+  }
+
+  #isStored({ name }: CanvasCase): boolean {
+    const { entries, records } = this.#world.home.data.objectless.data;
+    return entries.has(name) || records.entries.has(name);
+  }
+
+  /** A handler is called if its task has ended in its way, and only then. After a cancel any may be left out. */
+  #faultOfHandlers(sent: CanvasCase): string | undefined {
+    if (sent.fate.isCancelled) return undefined;
+    for (const { task, handler } of sent.canvas.tasks.filter((each) => each.handler !== undefined)) {
+      const causes = sent.causesOf(task).flatMap((each) => sent.executionsOf(each));
+      const isDue = causes.some(({ hasSucceeded }) => hasSucceeded === (handler === 'link'));
+      if (isDue !== sent.executionsOf(task).length > 0) return `${task} ${isDue ? 'was never called' : 'was called'}`;
+    }
+    return undefined;
+  }
+
+  #faultOfIds({ canvas, heard, expectedEnd, executed }: CanvasCase): string | undefined {
     for (const task of canvas.tasks) {
       if (task.id === undefined) continue;
       const text = heard.get(task.id) ?? '';
       const isSuccess = expectedEnd === 'SUCCESS' || statusOf(text) === 'SUCCESS';
       const isRight = isSuccess
-        ? succeeded.has(task.task) && isEnd(text, 'SUCCESS', valueOf(task))
+        ? executed.some((each) => each.task === task.task && each.hasSucceeded) && isEnd(text, 'SUCCESS', valueOf(task))
         : ends.has(statusOf(text));
       if (!isRight) return `the id of ${task.task} has not ended as it should: ${text}`;
     }
@@ -278,11 +372,33 @@ export class CanvasJudge {
       sent.endedAtMs = Math.min(sent.endedAtMs, nowMs);
   }
 
+  #count(event: string, counted?: Set<string>): void {
+    counted?.add(event);
+    this.#world.oracle.coverage.add(drivenRun, event);
+  }
+
   #caseOf(task: string): CanvasCase {
     const found = this.cases.find(({ canvas }) => canvas.tasks.some((each) => each.task === task));
     if (found === undefined) throw new Error(`nobody sent a task ${task}`);
     return found;
   }
+}
+
+function statesOf({ record, pin, backlog, finished }: RecordEntry): readonly string[] {
+  const states = {
+    Recorded: true,
+    'Owed a Workflow': record.isOwed,
+    'In the backlog': backlog !== undefined,
+    Cancelled: record.isCancelled,
+    Frozen: pin !== undefined,
+    Finished: finished !== undefined,
+  };
+  return Object.entries(states).flatMap(([state, isIn]) => (isIn ? [state] : []));
+}
+
+/** In virtual time. */
+function etaOf({ eta }: TaskMessage): number {
+  return eta === null ? 0 : Date.parse(eta) - epochMs;
 }
 
 /** An errback travels in a carrier. */

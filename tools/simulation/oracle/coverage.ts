@@ -16,11 +16,19 @@ export const lostAttempt = 'a further attempt';
 /** A retry whose queue is another one than that of its task. */
 export const escalated = 'Escalated';
 
-/** A canvas that the loop drives as one record. */
-export const smallRun = 'Small run';
-export const strikingSmallRuns: readonly string[] = [
-  ...['OperatorCrash', 'OperatorPause', 'TwoLeaders', 'AnswerLost', 'RequestLost', 'HintLost'],
-  ...['RedisRestart', 'RedisFull', 'RedisWiped', 'RedisFailover', 'RedisTailLost'],
+/** A canvas that has a record, and the faults that must meet one. */
+export const drivenRun = 'Worker-driven run';
+export const strikingDrivenRuns: readonly string[] = [
+  ...[
+    'OperatorCrash',
+    'OperatorPause',
+    'TwoLeaders',
+    'AnswerLost',
+    'RequestLost',
+    'MessageVanishes',
+    'MessageRepeated',
+  ],
+  ...['WorkerDiesBeforeResult', 'WorkerDiesBeforeAck', 'RedisRestart', 'RedisFull', 'RedisWiped', 'RedisFailover'],
 ];
 
 /** A pod that ran tasks when it had to go, and what became of them. */
@@ -57,16 +65,10 @@ const expected: Readonly<Record<string, readonly string[]>> = {
   'Weighted queues': ['Taken from'],
   'Idle pod': ['Asked to stop'],
   Task: ['Died with its neighbours', 'Given up', 'Cut off by three planned stops'],
-  [smallRun]: [
-    ...['Held back', 'Scheduled', 'Running', 'Retrying', 'In an outbox', 'Owed a Workflow', 'Succeeded', 'Handed over'],
-    ...[
-      'Taken over by another leader',
-      'Write repeated',
-      'Write outdated',
-      'Written back',
-      'Written over an older one',
-    ],
-    ...strikingSmallRuns,
+  [drivenRun]: [
+    ...['Sent by Client', 'Sent by Starter', 'Sent by Worker', 'Granted', 'Duplicate', 'TakenOver', 'Unrecorded'],
+    ...['Owed a Workflow', 'In the backlog', 'Cancelled', 'Frozen', 'Finished'],
+    ...strikingDrivenRuns,
   ],
   [escalated]: ['Sent', 'Held back'],
   Retrying: ['Running', 'Succeeded', 'Failed', 'Continued', 'Cancelled'],
@@ -81,8 +83,7 @@ export const rarelyMet: ReadonlySet<string> = new Set([
   pairOf('Retrying', 'Cancelled'),
   pairOf('Retrying', 'Continued'),
   pairOf('Scheduled', 'Continued'),
-  ...['Write repeated', 'Written back', 'Written over an older one'].map((event) => pairOf(smallRun, event)),
-  ...['RedisWiped', 'RedisFailover', 'RedisFull'].map((kind) => pairOf(smallRun, kind)),
+  ...['Unrecorded', 'RedisWiped', 'RedisFailover', 'RedisFull'].map((event) => pairOf(drivenRun, event)),
   pairOf('Pool', 'Paused while busy'),
   pairOf('Pool', 'Leaves work to the next'),
   ...rareEnds.flatMap((end) => [pairOf(`${busyPod} ${end}`, finished), pairOf(`${busyPod} ${end}`, handedBack)]),

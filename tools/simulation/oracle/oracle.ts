@@ -51,8 +51,8 @@ export interface OracleSurroundings {
 
 /** Messages that may wait beside the window. */
 interface Beside {
-  /** Tasks of small runs that wait for a retry. */
-  readonly retrying: number;
+  /** Steps of worker-driven runs. */
+  readonly driven: number;
   /** Those that were sent while the queue had rules by key. */
   readonly parked: number;
 }
@@ -244,7 +244,7 @@ export class Oracle implements StoreWitness {
   waiting(
     queue: string,
     count: number,
-    { slots, handedBack, runs, retrying, parked }: Omit<WindowCircumstances, 'takenLately'> & Beside,
+    { slots, handedBack, runs, driven, parked }: Omit<WindowCircumstances, 'takenLately'> & Beside,
   ): void {
     const { nowMs } = this.#surroundings;
     const sinceMs = nowMs() - paceMs;
@@ -253,7 +253,7 @@ export class Oracle implements StoreWitness {
     const most = mostWaiting({ slots, takenLately, handedBack: 0, runs });
     this.hold('P18', count <= most, () => `${count} messages wait in queue ${queue}, and ${most} may`, {
       HandedBack: count > most && count <= most + handedBack,
-      RetriesComeBack: count > most && count <= most + retrying,
+      DrivenBesideWindow: count > most && count <= most + driven,
       ParkedBesideWindow: count > most && count <= most + parked,
       // What is deleted takes up no room any more, and is taken back a moment later.
       DeletedMessages: this.cases.some(({ deletedAtMs }) => deletedAtMs > sinceMs),

@@ -6,7 +6,10 @@ import { lateMs } from './judge-times.ts';
 import { delaying } from './result-judge.ts';
 import { usualWindow } from './window-size.ts';
 
-/** P15, P32 and P39 for canvases of a Celery client, from when results are stored and messages reach their queue. */
+/** In a worker-driven run a worker sends the next step, so its faults delay that too. */
+const delayingWorkers = new RegExp(`${delaying.source}|^(WorkerDies|PodDrained)`);
+
+/** P15, P32 and P39 for canvases of a Celery client, from when tasks end and messages reach their queue. */
 export class SentTimes {
   readonly #world: Surroundings;
   readonly #cases: readonly CanvasCase[];
@@ -22,24 +25,26 @@ export class SentTimes {
   }
 
   /** Call it with the first message of a task. */
-  judge(sent: CanvasCase, { task: name, round, atMs }: Pushed): void {
+  judge(sent: CanvasCase, { task: name, round, atMs, dueAtMs }: Pushed): void {
     const { oracle, swarm } = this.#world;
     const task = sent.canvas.tasks.find((each) => each.task === name);
-    if (task === undefined) return;
-    const needed = task.needs.map((need) => this.#endsOf(sent, need));
+    // P34 says when an errback is due. After a cancel, workers leave the callbacks to the engine.
+    const isTimed = task?.handler === undefined || (task.handler === 'link' && !sent.asked.has('Cancel'));
+    if (task === undefined || !isTimed) return;
+    const needed = task.needs.map((need) => sent.executionsOf(need).map((each) => each.atMs));
     const waitMs = (task.countdownSeconds ?? 0) * 1_000;
     const fromMs = Math.max(sent.sentAtMs, ...needed.map((ends) => Math.min(...ends)));
     oracle.hold('P5', fromMs <= atMs, () => `${name} was sent before all that it needs had ended`);
-    const earlyMs = fromMs + waitMs - atMs;
+    const earlyMs = fromMs + waitMs - dueAtMs;
     oracle.hold('P15', earlyMs <= tickMs + swarm.latencyMs, () => `${name} was sent ${earlyMs} ms too early`, {
       EarlyAfterSlowCall: oracle.aftermath.touches(/^(Slow|AnswerLost|OperatorPause)/, sent.sentAtMs),
     });
     // When a canvas leaves its queue depends on its bounds, and when it is retried on its user.
     if (needed.length === 0 || round > 0) return;
-    const readyMs = Math.max(...needed.flat());
-    const overMs = atMs - readyMs - waitMs;
+    const readyMs = Math.max(...needed.flat(), ...task.needs.flatMap((need) => this.#endsOf(sent, need)));
+    const overMs = dueAtMs - readyMs - waitMs;
     oracle.hold('P32', overMs <= 2 * lateMs(swarm), () => `${name} was sent ${overMs} ms after its time`, {
-      LateAfterFault: oracle.aftermath.touches(delaying, readyMs),
+      LateAfterFault: oracle.aftermath.touches(sent.recordStates.size > 0 ? delayingWorkers : delaying, readyMs),
       QueueFull: this.#inFlightSince(readyMs + waitMs) >= usualWindow(1),
     });
   }

@@ -1,13 +1,20 @@
 import type { Chance } from '../kernel/chance.ts';
 import type { FaultKind } from '../kernel/faults.ts';
+import type { SeedOptions } from '../seed-run.ts';
 import type { Swarm } from '../swarm.ts';
+import { neverMs, type SentSwarm } from './sent-swarm.ts';
 
-/** Of the worlds with canvases. A small run lives for a moment, so other faults seldom meet one. */
+/** Of the worlds with canvases. A worker-driven run lives for a moment, so other faults seldom meet one. */
 export const shareAimed = 0.4;
 
 const strengths = {
   ...{ OperatorCrash: 2, OperatorPause: 2, TwoLeaders: 3, AnswerLost: 0.05, RequestLost: 0.05 },
   ...{ RedisRestart: 2, RedisFull: 2, RedisWiped: 1, RedisFailover: 2, RedisTailLost: 2 },
+  Slow: 0.05,
+  WorkerDiesBeforeResult: 0.08,
+  WorkerDiesBeforeAck: 0.2,
+  MessageVanishes: 0.3,
+  MessageRepeated: 0.3,
 } as const satisfies Partial<Record<FaultKind, number>>;
 
 export type AimedKind = keyof typeof strengths;
@@ -22,5 +29,15 @@ export function withAimedFaults(drawn: Swarm, kinds: readonly AimedKind[]): Swar
     ...drawn,
     strengths: new Map(kinds.map((kind) => [kind, strengths[kind]])),
     ...{ disastersFromMs: 700, faultsEndMs: 6_000, taskMs: 300, operators: 2 },
+  };
+}
+
+/** Worlds in which workers drive four canvases, among these faults. */
+export function drivenWorlds(kinds: readonly AimedKind[], change: Partial<SentSwarm> = {}): SeedOptions {
+  const driven = { canvases: 4, workflowAfterMs: neverMs, maxRunning: undefined, hasOldWorkers: false, ...change };
+  return {
+    canvasesSent: true,
+    kinds: [],
+    swarm: (drawn) => withAimedFaults({ ...drawn, isCelery: false, sent: { ...drawn.sent!, ...driven } }, kinds),
   };
 }

@@ -3,13 +3,14 @@ import { WorkedTimes } from '#operator/objectless/worked-times.ts';
 import { GivenEnds } from '#operator/runs/given-ids/given-ends.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import { replaced } from '../replaced.ts';
+import { drivenWorlds } from './aimed-faults.ts';
 
 /** Bugs in how canvases of Celery clients are run. These parts have no ports: their own methods are replaced. */
 export const canvasBugs: Readonly<Record<string, PlantedBug>> = {
   removedBeforeStored: {
     what: 'a canvas leaves its queue before Redis has confirmed its run',
     within: 100,
-    options: { canvasesSent: true, kinds: ['RequestLost', 'OperatorCrash'], spoil: removedBeforeStored },
+    options: { ...drivenWorlds(['RequestLost'], { direct: 0 }), spoil: removedBeforeStored },
   },
   everyRunIsSlow: {
     what: 'every run counts as slow, and gets its Workflow',
@@ -24,8 +25,7 @@ export const canvasBugs: Readonly<Record<string, PlantedBug>> = {
     what: 'only workers store an end under the ids that a client gave',
     within: 20,
     options: {
-      canvasesSent: true,
-      kinds: [],
+      ...drivenWorlds([], { givenIds: 1, cancels: 1 }),
       spoil: () => replaced(GivenEnds.prototype, 'store', () => () => Promise.resolve(true)),
     },
   },

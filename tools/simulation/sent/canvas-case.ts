@@ -1,3 +1,4 @@
+import type { Publisher } from '../servers/fake-redis.ts';
 import type { SentCanvas } from './sent-canvas.ts';
 
 /** What the user does to a canvas, besides sending it. */
@@ -14,10 +15,23 @@ export interface Pushed {
   readonly task: string;
   /** On the wire. */
   readonly id: string;
+  /** The id that the engine knows it by. */
+  readonly stepId: string;
   readonly runUid: string;
   readonly round: number;
   readonly attempt: number;
-  /** Virtual time. */
+  readonly by: Publisher;
+  /** Virtual time. `dueAtMs` is later if the message has an eta. */
+  readonly atMs: number;
+  readonly dueAtMs: number;
+}
+
+/** The body of a task has run to its end. */
+export interface Executed {
+  readonly task: string;
+  readonly hasSucceeded: boolean;
+  /** Redis had the result of an earlier execution. */
+  readonly wasStored: boolean;
   readonly atMs: number;
 }
 
@@ -29,8 +43,7 @@ export class CanvasCase {
   readonly pushed: Pushed[] = [];
   /** By the canvas's id and by given ids: the last text that Redis announced, as a waiting client hears it. */
   readonly heard = new Map<string, string>();
-  /** Tasks that have succeeded. */
-  readonly succeeded = new Set<string>();
+  readonly executed: Executed[] = [];
   /** Requests of the user that were accepted. He makes each once. */
   readonly asked = new Set<'Workflow' | 'Cancel' | 'Retry'>();
   /** Virtual time. */
@@ -43,6 +56,10 @@ export class CanvasCase {
   readonly lossesAtMs: number[] = [];
   /** Redis lost data before the first message of a task was sent. */
   wasUnbegunAtLoss = false;
+  /** Redis had its record, and has lost it. */
+  hasLostRecord = false;
+  /** The states in which its record was seen. */
+  readonly recordStates = new Set<string>();
   /** Writes at the API server: of its Workflow, and of events about it. */
   writes = 0;
 
@@ -54,6 +71,22 @@ export class CanvasCase {
 
   get name(): string {
     return `canvas-${this.id}`;
+  }
+
+  /** Its name, and what the names of its tasks begin with. */
+  get label(): string {
+    return `${this.name} (${this.canvas.tasks[0]?.task.split('.')[0] ?? ''})`;
+  }
+
+  /** The tasks at whose end this one may be sent. The errback of a chord's body is also called if its header fails. */
+  causesOf(name: string): readonly string[] {
+    const { needs, handler } = this.canvas.tasks.find(({ task }) => task === name)!;
+    const header = handler === 'link_error' ? this.causesOf(needs[0]!) : [];
+    return header.length > 1 ? [...needs, ...header] : needs;
+  }
+
+  executionsOf(task: string): readonly Executed[] {
+    return this.executed.filter((each) => each.task === task);
   }
 
   /** The state in which its client must find it in the end. */

@@ -1,15 +1,16 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
-import type { ObjectlessRequest } from '#io/objectless/objectless-store.ts';
+import type { ObjectlessRequest } from '#io/objectless/run-queries.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
-import type { WorkerFleet } from '../actors/worker-fleet.ts';
 import { Actor } from '../kernel/actor.ts';
 import type { Chance } from '../kernel/chance.ts';
 import { canvasQueue } from '../queues.ts';
 import { namespace, type Surroundings } from '../surroundings.ts';
 import { CanvasCase } from './canvas-case.ts';
 import { CanvasJudge } from '../oracle/canvas-judge.ts';
+import { sendDirectly } from './direct-sending.ts';
 import { drawSentCanvas, uuidBy } from './sent-canvas.ts';
 import type { SentSwarm } from './sent-swarm.ts';
 import type { WrittenCanvas } from './written-canvases.ts';
@@ -41,15 +42,14 @@ export class CeleryClient {
     this.judge = new CanvasJudge(world, sent, cases);
   }
 
-  begin(fleet: WorkerFleet): void {
-    fleet.executeSent = (called) => this.judge.execute(called);
+  begin(): void {
     this.judge.begin();
     for (const each of this.judge.cases)
       this.#world.timeline.in(
         this.#chance.between(1, this.#sent.isBurst ? 50 : 2_000),
         this.#actor,
         `sends ${each.name}`,
-        () => this.#send(each),
+        () => void this.#send(each),
       );
   }
 
@@ -64,7 +64,7 @@ export class CeleryClient {
 
   #draw(name: string): CanvasCase {
     const chance = this.#chance;
-    const { givenIds, failures, cancels, promotions, retries, isBurst } = this.#sent;
+    const { givenIds, failures, cancels, promotions, retries, handlers, isBurst } = this.#sent;
     const isCancelled = chance.happens(cancels);
     const canvas = drawSentCanvas(chance, {
       name,
@@ -72,8 +72,10 @@ export class CeleryClient {
       isEndless: isCancelled,
       isWide: isBurst && !isCancelled,
       retries,
+      handlers,
     });
-    const failing = !isCancelled && chance.happens(failures) ? chance.pick(canvas.tasks).task : undefined;
+    const steps = canvas.tasks.filter(({ handler }) => handler === undefined);
+    const failing = !isCancelled && chance.happens(failures) ? chance.pick(steps).task : undefined;
     const isRetried = failing !== undefined && chance.happens(0.6);
     return new CanvasCase(uuidBy(chance), canvas, {
       failing,
@@ -83,27 +85,32 @@ export class CeleryClient {
     });
   }
 
-  #send(sent: CanvasCase): void {
-    const { broker, timeline, swarm } = this.#world;
-    if (!broker.isUp || broker.refused !== undefined) {
-      timeline.in(againMs, this.#actor, `sends ${sent.name} again`, () => this.#send(sent));
-      return;
-    }
-    const { id, canvas, fate } = sent;
+  async #send(sent: CanvasCase): Promise<void> {
+    const { timeline, swarm } = this.#world;
+    const [{ id, canvas, fate }, chance] = [sent, this.#chance];
     // Half of those with given ids come from arpeggio_celery.
-    const asCelery = canvas.tasks[0]?.id !== undefined && this.#chance.happens(0.5);
+    const asCelery = canvas.tasks[0]?.id !== undefined && (this.#sent.asCelery ?? chance.happens(0.5));
     const texts = {
       argsText: `[${canvas.text}]` as JsonText,
       kwargsText: JSON.stringify(asCelery ? { as_celery: true } : {}) as JsonText,
     };
-    const message = encodeTaskMessage({ id, task: 'arpeggio.run', queue: canvasQueue, deliveryTag: id, ...texts });
-    broker.change(({ canvases }) => canvases.push(message));
+    const draft = { id, task: 'arpeggio.run', queue: canvasQueue, deliveryTag: id, ...texts };
     sent.sentAtMs = timeline.nowMs;
-    timeline.tell('client', () => `${sent.name} ${JSON.stringify(fate)}: ${canvas.text}`);
+    timeline.tell('client', () => `${sent.name} ${JSON.stringify({ ...fate, asCelery })}: ${canvas.text}`);
+    const sender = { world: this.#world, client: this.#actor, chance };
+    if (!chance.happens(this.#sent.direct) || !(await sendDirectly(draft, sender))) await this.#enqueue(draft);
     const soonMs = (): number => this.#chance.next() * (swarm.taskMs * 6 + 1_500);
     if (fate.isCancelled) this.#askLater(sent, 'Cancel', soonMs());
     if (fate.isPromoted) this.#askLater(sent, 'Workflow', soonMs());
     if (fate.isRetried) this.#askLater(sent, 'Retry', soonMs());
+  }
+
+  async #enqueue(draft: TaskMessageDraft): Promise<void> {
+    const { broker, timeline } = this.#world;
+    const isAway = (): boolean => !broker.isUp || broker.refused !== undefined;
+    while (isAway())
+      await new Promise<void>((resolve) => void timeline.in(againMs, this.#actor, 'sends again', resolve));
+    broker.change(({ canvases }) => canvases.push(encodeTaskMessage(draft)));
   }
 
   #askLater(sent: CanvasCase, request: ObjectlessRequest, afterMs: number): void {
@@ -115,11 +122,13 @@ export class CeleryClient {
     });
   }
 
-  /** The run in Redis counts first, as for the dashboard. Only a failed run is retried. */
+  /** The run in Redis counts first, as for the dashboard. Only a run that the engine has ended as failed is retried. */
   async #ask({ name }: CanvasCase, request: ObjectlessRequest): Promise<boolean> {
     const { home, api, apiServer } = this.#world;
     if (!home.isUp || home.refused !== undefined || !apiServer.isUp) return false;
     const mayAsk = ({ status }: Workflow): boolean => request !== 'Retry' || status?.state === 'Failed';
+    if (home.data.objectless.data.records.entries.has(name))
+      return request !== 'Retry' && home.change(({ objectless }) => objectless.records.request(name, request));
     const inRedis = await home.data.objectless.read(name);
     if (inRedis !== undefined) return mayAsk(inRedis) && home.change(({ objectless }) => objectless.ask(name, request));
     const path = objectPath(resources.workflows, { namespace, name });

@@ -13,8 +13,8 @@ export interface SentTask {
   readonly needs: readonly string[];
   /** So often it raises Celery's Retry. */
   readonly retries: number;
-  /** It gets no result. Default no. */
-  readonly isImmutable?: boolean;
+  /** Present for a handler of the task that it needs. An errback is immutable, so it gets no result. */
+  readonly handler?: HandlerKind;
 }
 
 /** A canvas as a Celery client writes it, with what it must return. */
@@ -34,6 +34,8 @@ export interface CanvasWishes {
   readonly isWide: boolean;
   /** How likely it is that a task raises Celery's Retry. */
   readonly retries: number;
+  /** How likely it is that a task has a callback, and that it has an errback. */
+  readonly handlers: number;
 }
 
 export interface Part extends Pick<SentCanvas, 'text' | 'value'> {
@@ -41,7 +43,7 @@ export interface Part extends Pick<SentCanvas, 'text' | 'value'> {
   readonly last: readonly string[];
 }
 
-export type Handlers = Readonly<Partial<Record<'link' | 'link_error', Part>>>;
+export type HandlerKind = 'link' | 'link_error';
 
 /** Texts that a careless copy would change. */
 const values = ['1.0', '12345678901234567890', '{"b":1,"a":2}', `"${canary}-arg"`];
@@ -114,15 +116,21 @@ class Draft {
     const retries = this.#wishes.retries > 0 && chance.happens(this.#wishes.retries) ? chance.between(1, 2) : 0;
     const args = input === undefined ? [own] : [input.value, own];
     const drawn = { task, id, args, countdownSeconds, needs: input?.last ?? [], retries };
-    this.tasks.push(drawn);
-    return partOf(drawn);
+    const kinds = (['link', 'link_error'] as const).filter(() => chance.happens(this.#wishes.handlers));
+    return addTask(this.tasks, drawn, kinds);
   }
 }
 
-/** Its own argument is its last one. */
-export function partOf(call: SentTask, handlers: Handlers = {}): Part {
-  const { task, id, args, countdownSeconds, isImmutable = false } = call;
-  const lists = Object.entries(handlers).map(([key, part]) => [key, [JSON.parse(part.text) as unknown]] as const);
+/** Adds a call and its handlers to `tasks`. Its own argument is its last one. */
+export function addTask(tasks: SentTask[], call: SentTask, handlers: readonly HandlerKind[] = []): Part {
+  const { task, id, args, countdownSeconds } = call;
+  const isImmutable = call.handler === 'link_error';
+  tasks.push(call);
+  const lists = handlers.map((handler) => {
+    const own = { task: `${task}.${handler}`, args: handler === 'link' ? [valueOf(call), '2'] : ['3'], needs: [task] };
+    const { text } = addTask(tasks, { ...own, handler, id: undefined, countdownSeconds: undefined, retries: 0 });
+    return [handler, [JSON.parse(text) as unknown]] as const;
+  });
   const options = JSON.stringify({ task_id: id, countdown: countdownSeconds, ...Object.fromEntries(lists) });
   const text = `{"task":"${task}","args":[${args.at(-1)}],"kwargs":{},"options":${options},"subtask_type":null,"immutable":${isImmutable}}`;
   return { text, value: valueOf(call), last: [task] };

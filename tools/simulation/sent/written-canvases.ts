@@ -1,4 +1,5 @@
-import { chainOf, chordOf, groupOf, listOf, partOf, type Part, type SentCanvas, type SentTask } from './sent-canvas.ts';
+import { addTask, chainOf, chordOf, groupOf, listOf } from './sent-canvas.ts';
+import type { HandlerKind, Part, SentCanvas, SentTask } from './sent-canvas.ts';
 
 export interface WrittenCanvas {
   readonly canvas: SentCanvas;
@@ -8,9 +9,7 @@ export interface WrittenCanvas {
 
 interface Wishes extends Partial<Pick<SentTask, 'countdownSeconds' | 'retries'>> {
   readonly after?: Part;
-  /** The names of its handlers. */
-  readonly link?: string;
-  readonly errback?: string;
+  readonly handlers?: readonly HandlerKind[];
 }
 
 type NewTask = (name: string, wishes?: Wishes) => Part;
@@ -26,9 +25,9 @@ const shapes = {
   group: (task) => groupOf(listOf([task('a'), task('b')])),
   chord: (task) => {
     const header = listOf([task('a'), task('b')]);
-    return chordOf(header, task('c', { after: header }));
+    return chordOf(header, task('c', { after: header, handlers: ['link_error'] }));
   },
-  handlers: (task) => chain(task, { link: 'link', errback: 'errback' }),
+  handlers: (task) => chain(task, { handlers: ['link', 'link_error'] }),
   countdown: (task) => chain(task, { countdownSeconds: 1 }),
   retry: (task) => chain(task, { retries: 1 }),
 } as const satisfies Record<string, (task: NewTask) => Part>;
@@ -45,17 +44,10 @@ export interface Writing {
 export function writtenCanvas({ shape, givesIds = false, fails = false }: Writing): WrittenCanvas {
   const tasks: SentTask[] = [];
   const plain = { id: undefined, countdownSeconds: undefined, retries: 0 };
-  const add = (call: SentTask): SentTask => tasks[tasks.push(call) - 1]!;
-  const { text, value } = shapes[shape]((task, { after, link, errback, ...wishes } = {}) => {
+  const { text, value } = shapes[shape]((task, { after, handlers, ...wishes } = {}) => {
     const id = givesIds ? `00000000-0000-4000-8000-00000000000${task}` : undefined;
     const args = after === undefined ? ['1'] : [after.value, '1'];
-    const call = add({ ...plain, ...wishes, task, id, args, needs: after?.last ?? [] });
-    const handler = (name: string, more: Pick<SentTask, 'args' | 'isImmutable'>): Part =>
-      partOf(add({ ...plain, task: name, needs: [task], ...more }));
-    return partOf(call, {
-      ...(link !== undefined && { link: handler(link, { args: [partOf(call).value, '2'] }) }),
-      ...(errback !== undefined && { link_error: handler(errback, { args: ['3'], isImmutable: true }) }),
-    });
+    return addTask(tasks, { ...plain, ...wishes, task, id, args, needs: after?.last ?? [] }, handlers);
   });
   return { canvas: { text, value, tasks }, failing: fails ? 'b' : undefined };
 }

@@ -14,6 +14,9 @@ export type Remains =
   | 'Replicated'
   | 'Nothing';
 
+/** Who puts a message into a queue. `Starter` is the operator as the sender of a worker-driven run. */
+export type Publisher = 'Engine' | 'Starter' | 'Client' | 'Worker';
+
 /** What it refuses while it answers: what needs memory, or all that writes. */
 type Refused = 'Growth' | 'Writes';
 
@@ -21,7 +24,7 @@ type Refused = 'Growth' | 'Writes';
 const reading: ReadonlySet<string> = new Set([
   ...['connect', 'ping', 'nowMs', 'read', 'registered', 'revisions', 'read results', 'glance at results'],
   ...['find messages', 'ask', 'revoke', 'read depths', 'read the ledger', 'look for a lease'],
-  ...['read canvases', 'read objectless', 'read held ids', 'read past runs'],
+  ...['read canvases', 'read objectless', 'read held ids', 'read past runs', 'read chord'],
 ]);
 /** Calls that need no memory. */
 const shrinking: ReadonlySet<string> = new Set([
@@ -33,6 +36,8 @@ const shrinking: ReadonlySet<string> = new Set([
   'end survivor',
   'remove canvas',
   'trim objectless',
+  'poll objectless',
+  'finish chord',
 ]);
 
 interface Operation {
@@ -54,7 +59,7 @@ export class FakeRedis implements Server {
   /** What operators keep of attempts, costs and trends. It answers at once, and loses nothing. */
   readonly record = new RecordRedis();
   /** Told of every message that reaches a queue, as long as it is no memory of an earlier life. */
-  onPushed: (message: string, queue: string) => void = () => undefined;
+  onPushed: (message: string, queue: string, by: Publisher) => void = () => undefined;
   onAnnounced: (id: string, text: string) => void = () => undefined;
   onLost: (remains: Remains) => void = () => undefined;
   incarnation = 1;
@@ -160,7 +165,7 @@ export class FakeRedis implements Server {
     return emptyData(
       () => this.clockMs,
       (message, queue) => {
-        if (this.#replayedAtMs === undefined) this.onPushed(message, queue);
+        if (this.#replayedAtMs === undefined) this.onPushed(message, queue, 'Engine');
       },
     );
   }

@@ -7,6 +7,7 @@ import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-s
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { MemoryJoinBooks } from '#io/values/memory/memory-join-books.ts';
+import { FakeChords } from './fake-chords.ts';
 import { FakeResults } from './fake-results.ts';
 import { WatchedBroker } from './watched-broker.ts';
 
@@ -15,6 +16,7 @@ export interface RedisData {
   readonly runs: MemoryRunStore;
   readonly broker: WatchedBroker;
   readonly results: FakeResults;
+  readonly chords: FakeChords;
   readonly cache: MemoryCacheStore;
   readonly joins: MemoryJoinBooks;
   readonly inquiries: MemoryInquiries;
@@ -34,16 +36,24 @@ export function emptyData(nowMs: () => number, pushed: (message: string, queue: 
   };
   const inquiries = new MemoryInquiries(nowMs);
   const runs = new MemoryRunStore({ push, nowMs });
-  const ofCanvases = { objectless: new MemoryObjectlessStore({ push, nowMs, runs }), canvases: [] };
-  const ofResults = { results: new FakeResults(), cache: new MemoryCacheStore({ nowMs }) };
+  const [results, chords] = [new FakeResults(), new FakeChords(nowMs)];
+  const objectless = new MemoryObjectlessStore({
+    nowMs,
+    results: results.texts,
+    hasRun: (uid) => runs.snapshot().runs.has(uid),
+    expectChord: (id, size) => chords.expect(id, size),
+  });
   return {
     runs,
     broker,
     inquiries,
     joins: new MemoryJoinBooks(runs),
     pastRuns: new Map(),
-    ...ofResults,
-    ...ofCanvases,
+    results,
+    chords,
+    cache: new MemoryCacheStore({ nowMs }),
+    objectless,
+    canvases: [],
   };
 }
 

@@ -1,4 +1,4 @@
-import { BrokerUnavailable } from '#io/brokers/broker.ts';
+import { BrokerUnavailable, type Publication } from '#io/brokers/broker.ts';
 import type { Census } from '#io/brokers/census.ts';
 import {
   ResultStoreUnavailable,
@@ -16,7 +16,7 @@ import type { RunBroker, RunsCache } from '#operator/runs/ports/run-ports.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { Link } from '../kernel/link.ts';
-import type { FakeRedis } from './fake-redis.ts';
+import type { FakeRedis, Publisher } from './fake-redis.ts';
 import { publicationOf } from './redis-data.ts';
 
 const methods = Object.getOwnPropertyNames(MemoryRunStore.prototype).filter((name) => name !== 'constructor');
@@ -158,7 +158,12 @@ export interface AskedWorkers {
 }
 
 /** Where messages are, over a connection to their broker. */
-export function linkedRunBroker(redis: FakeRedis, link: Link, { revoke, ask }: AskedWorkers): RunBroker {
+export function linkedRunBroker(
+  redis: FakeRedis,
+  link: Link,
+  { revoke, ask }: AskedWorkers,
+  by: Publisher = 'Engine',
+): RunBroker {
   return {
     find: (queue, ids) => link.call('find messages', () => redis.data.broker.find(queue, ids)),
     withdraw: (queue, ids) => link.call('withdraw', () => redis.change(({ broker }) => broker.withdraw(queue, ids))),
@@ -169,10 +174,14 @@ export function linkedRunBroker(redis: FakeRedis, link: Link, { revoke, ask }: A
     publish: (entries) =>
       link.call('publish', () => {
         const sent = entries.map(({ destination, message }) => publicationOf(destination as Destination, message));
-        redis.change(({ broker }) => void broker.publish(sent));
-        for (const { text, queue } of sent) redis.onPushed(text, queue);
+        publishAs(by, redis, sent);
       }),
   };
+}
+
+export function publishAs(by: Publisher, redis: FakeRedis, publications: readonly Publication[]): void {
+  redis.change(({ broker }) => void broker.publish(publications));
+  for (const { text, queue } of publications) redis.onPushed(text, queue, by);
 }
 
 export const failures = {

@@ -1,3 +1,4 @@
+import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { LinedBroker } from '../lines/lined-broker.ts';
@@ -20,6 +21,11 @@ export class WatchedBroker extends LinedBroker {
   handedBackWithin(queue: string, withinMs: number): number {
     const sinceMs = this.#nowMs() - withinMs;
     return this.#handedBack.filter((each) => each.queue === queue && each.atMs >= sinceMs).length;
+  }
+
+  /** How many steps of worker-driven runs wait in a queue. */
+  drivenIn(queue: string): number {
+    return this.textsOf(queue).filter((text) => text.includes(canvasHeader)).length;
   }
 
   override publish(publications: readonly Publication[]): Promise<void> {

@@ -479,6 +479,12 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
                           message: is no duration; write 90s, 1h30m or 7d
                       nullable: true
+                    driver:
+                      description: 'Who sends the steps of a small canvas that has no Workflow. With Workers, the default, each worker sends the next step as in Celery, so runs go on without an operator. With Operator, the operator sends every step: it restores runs after a loss of Redis data, takes turns between teams, and records every run in the history. A queue with maxRunning always uses Operator.'
+                      type: string
+                      enum:
+                        - Workers
+                        - Operator
                     workflowAfter:
                       description: With this field a run lives in Redis alone. It gets its Workflow when its tasks have run for this long, such as 10s, when it fails, or when it is asked for. Time in a queue does not count. Without this field, each canvas gets a Workflow.
                       type: string

@@ -1,0 +1,80 @@
+// What a worker does after a step of a worker-driven run (`core/sent-canvases/step-claim.ts`).
+import { decodeTaskId, run48Of } from '../base/task-id.ts';
+import { emptyEmbed } from '../celery/embed.ts';
+import type { ResultMeta } from '../celery/result-meta.ts';
+import { stepIdOf } from '../celery/step-id-header.ts';
+import type { TaskMessage } from '../celery/task-message.ts';
+import { canvasHeader, decodeCanvasHeader } from '../sent-canvases/step-claim.ts';
+import type { CanvasHeader, ClaimVerdict, StepClaim, StepOutcome } from '../sent-canvases/step-claim.ts';
+import { taskTuple } from './apply-signature.ts';
+import type { EndOutcome } from './outcome.ts';
+import { settle, type Leavings } from './settle.ts';
+import type { SettleContext } from './settle-context.ts';
+
+export interface StepEnd {
+  readonly claim: StepClaim;
+  /** What the worker has to do, once it has the verdict on the claim. */
+  readonly settled: (verdict: ClaimVerdict) => Leavings;
+}
+
+/** `native` is what `settle` has decided. Undefined for any other task, and for a retry. */
+export function stepEndOf(
+  message: TaskMessage,
+  outcome: EndOutcome,
+  native: Leavings,
+  context: SettleContext,
+): StepEnd | undefined {
+  const header = decodeCanvasHeader(message.headers.get(canvasHeader));
+  if (header === undefined || native.ended?.status === 'RETRY') return undefined;
+  // Applications copy the headers of a task to other tasks.
+  const stepId = stepIdOf(message);
+  if (decodeTaskId(stepId)?.run48 !== run48Of(header.uid)) return undefined;
+  const claim = {
+    uid: header.uid,
+    stepId,
+    outcome: outcomeOf(outcome, native),
+    isChordMember: message.embed.chord !== undefined,
+  };
+  const settled = (verdict: ClaimVerdict): Leavings => {
+    const continues = verdict === 'Unrecorded' || (verdict === 'Granted' && claim.outcome !== 'Stopped');
+    const leavings = continues ? native : withoutSuccessors(message, outcome, native, context);
+    const result = canvasResultOf(header, { ended: native.ended, outcome: claim.outcome, verdict });
+    return result === undefined ? leavings : { ...leavings, store: [...leavings.store, result] };
+  };
+  return { claim, settled };
+}
+
+/** The engine repeats a lost task, and may find a worker that knows an unknown one. */
+function outcomeOf({ kind }: EndOutcome, { ended }: Leavings): StepOutcome {
+  if (ended?.status === 'SUCCESS') return 'Succeeded';
+  return ended?.status === 'FAILURE' && kind !== 'Lost' && kind !== 'NotRegistered' ? 'Failed' : 'Stopped';
+}
+
+/** The task's own results, and nothing that follows it. */
+function withoutSuccessors(
+  message: TaskMessage,
+  outcome: EndOutcome,
+  { ended }: Leavings,
+  context: SettleContext,
+): Leavings {
+  const leavings = settle({ ...message, embed: emptyEmbed }, outcome, context);
+  if (ended?.status !== 'SUCCESS') return leavings;
+  const { children = [] } = ended;
+  return { ...leavings, store: leavings.store.map((meta) => ({ ...meta, children })) };
+}
+
+interface Claimed {
+  readonly ended: ResultMeta | undefined;
+  readonly outcome: StepOutcome;
+  readonly verdict: ClaimVerdict;
+}
+
+/** The outcome of the whole canvas, if this step decides it. Without a record nobody else will store it. */
+function canvasResultOf(header: CanvasHeader, { ended, outcome, verdict }: Claimed): ResultMeta | undefined {
+  const { resultId, children, defersFailure } = header;
+  if (resultId === undefined || ended === undefined || verdict === 'TakenOver') return undefined;
+  const isFailureKnown =
+    verdict === 'Unrecorded' || (verdict === 'Granted' && outcome === 'Failed' && defersFailure !== true);
+  if (outcome === 'Succeeded' ? children === undefined : !isFailureKnown) return undefined;
+  return { ...ended, id: resultId, children: (children ?? []).map(taskTuple), groupId: null, parentId: null };
+}

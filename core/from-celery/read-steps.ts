@@ -1,0 +1,46 @@
+// Reads a serialised signature of Celery as the steps that run. `translate-canvas.ts` adds the spec that shows them.
+import { JsonPart } from '#core/base/json-part.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import type { Steps } from '#core/canvas/element.ts';
+import { CopyLimit } from './copy-limit.ts';
+import type { Notes } from './notes.ts';
+import { placeErrbacks } from './place-errbacks.ts';
+import { taskQueueName } from './task-queue-name.ts';
+import { translateElement, translateHandlers } from './translate-element.ts';
+import { translateFinally } from './translate-finally.ts';
+import { nothingGiven, type Reading } from './translate-task.ts';
+import { noParts } from './wire-signature.ts';
+
+export interface StepSurroundings extends Partial<Omit<Reading, 'notes' | 'copyLimit'>> {
+  /** Options of the call that sent the canvas, as the text of an object: `eta`, `link`, `link_error`. */
+  readonly options?: JsonText;
+  /** The signatures that run at the very end. */
+  readonly finally?: JsonPart | undefined;
+}
+
+/** Throws `Untranslatable`. */
+export function readSteps(canvas: JsonPart, surroundings: StepSurroundings, notes: Notes): Steps {
+  const {
+    taskQueueOf = taskQueueName,
+    declaredOf = () => ({}),
+    servesHighestFirst = false,
+    asCelery = false,
+  } = surroundings;
+  const { checkHeaders = () => undefined } = surroundings;
+  const reading: Reading = {
+    checkHeaders,
+    notes,
+    copyLimit: new CopyLimit(),
+    taskQueueOf,
+    declaredOf,
+    servesHighestFirst,
+    asCelery,
+  };
+  const all = JsonPart.of(surroundings.options ?? '{}').fields() ?? noParts;
+  const options = new Map([...all].filter(([name]) => name !== 'link' && name !== 'link_error'));
+  // Nothing can wait for the root, so a canvas with a name can also be sent alone.
+  const { name: _, ...root } = translateElement(canvas, { ...nothingGiven, options, path: 'canvas', reading });
+  const { link, linkError } = translateHandlers(all, 'send_task', reading);
+  const whole = { ...root, link: [...root.link, ...link], linkError: [...root.linkError, ...linkError] };
+  return { root: placeErrbacks(whole, { asCelery }), finally: translateFinally(surroundings.finally, reading) };
+}

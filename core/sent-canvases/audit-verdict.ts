@@ -1,0 +1,70 @@
+// Decides what the audit does about a live worker-driven run. A takeover is always safe, and only costs more.
+import type { AttemptNote } from '#core/attempts/attempt-note.ts';
+import { endsStep, goesOn } from '#core/workflow/decide/observe-note.ts';
+import { isComplete, sentAtMsOf, type RecordedStep, type RunRecord } from './run-record.ts';
+
+export interface RunSurroundings {
+  /** Whether a client has revoked this id. */
+  readonly isRevoked: (id: string) => boolean;
+  /** Whether a TaskQueue has this name on the wire. */
+  readonly hasQueue: (queue: string) => boolean;
+}
+
+/**
+ * `Ending`: the engine will end the run soon after the takeover. `Continuing`: it may drive it for long. `Inspect`: the
+ * record shows nothing unusual, so its steps in flight are next.
+ */
+export type RecordVerdict = 'Finish' | 'Cancel' | 'Ending' | 'Continuing' | 'Inspect' | 'Deferred';
+
+export function judgeRecord(record: RunRecord, { isRevoked, hasQueue }: RunSurroundings): RecordVerdict {
+  if (isComplete(record)) return judgeComplete(record);
+  if (record.isCancelled || isRevoked(record.id)) return 'Cancel';
+  const outcomes = [...record.claims.values()].map(({ outcome }) => outcome);
+  if (outcomes.includes('Failed')) return 'Ending';
+  if (record.owner === 'Operator' || outcomes.includes('Stopped')) return 'Continuing';
+  if (record.steps.length === 0) return 'Deferred';
+  const open = record.steps.filter(({ step }) => !record.claims.has(step));
+  if (open.some(({ id }) => id !== undefined && isRevoked(id))) return 'Ending';
+  return open.every(({ queue }) => hasQueue(queue)) ? 'Inspect' : 'Continuing';
+}
+
+/** A second execution of the last step may have failed after the first had claimed its success. */
+function judgeComplete({ owner, isCancelled }: RunRecord): RecordVerdict {
+  return owner === 'Operator' && !isCancelled ? 'Ending' : 'Finish';
+}
+
+/** What the result store has about a step in flight. */
+export interface StepEvidence {
+  readonly note: AttemptNote | undefined;
+  readonly hasEnded: boolean;
+  /** A worker has claimed a step before it a moment ago and stored no result yet, so it may still be sending this one. */
+  readonly isBeingSent: boolean;
+}
+
+/**
+ * `Running`: a worker says that it has the task. `Sending`: its message may not exist yet. `Silent`: its message has to be in the broker. `Unclaimed`: it has ended,
+ * and its claim is late or will never come. `Overdue`: it has passed a limit that the engine enforces.
+ */
+export type StepVerdict = 'Running' | 'Sending' | 'Silent' | 'Unclaimed' | 'Overdue';
+
+/** Workers enforce most limits themselves, and get this long to do so. */
+const OVERDUE_GRACE_MS = 2_000;
+
+export function judgeStep(record: RunRecord, step: RecordedStep, evidence: StepEvidence, nowMs: number): StepVerdict {
+  const { note, hasEnded, isBeingSent } = evidence;
+  const { timeLimitMs = Infinity } = step;
+  if (hasEnded || endsStep(note)) return 'Unclaimed';
+  if (note?.attempt === 'Begun') return nowMs - note.beganAtMs > timeLimitMs + OVERDUE_GRACE_MS ? 'Overdue' : 'Running';
+  // Only the engine can follow the tasks of a replacement, so it gets a run whose replacement takes long.
+  if (goesOn(note)) return 'Unclaimed';
+  return isBeingSent ? 'Sending' : judgeWaiting(record, step, nowMs);
+}
+
+function judgeWaiting(record: RunRecord, step: RecordedStep, nowMs: number): StepVerdict {
+  return nowMs - sentAtMsOf(record, step) > (step.expiresMs ?? Infinity) + OVERDUE_GRACE_MS ? 'Overdue' : 'Silent';
+}
+
+/** Runs wait for capacity in the engine in the order of those that need the same queues, any of which may be stuck. */
+export function backlogQueueOf(queues: readonly string[]): string {
+  return [...new Set(queues)].sort().join(',');
+}

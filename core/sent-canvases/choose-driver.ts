@@ -1,0 +1,74 @@
+// Chooses how a sent canvas runs. The operator and the TypeScript client call it, and `arpeggio_celery` has the same rules.
+import { limits } from '#core/base/limits.ts';
+import { decodeTaskId } from '#core/base/task-id.ts';
+import { utf8Length } from '#core/base/utf8-length.ts';
+import type { Canvas, TaskElement } from '#core/canvas/element.ts';
+import { elementsIn, tasksIn } from '#core/canvas/inner-elements.ts';
+import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { DrivenQueue } from './direct-rule.ts';
+import { stagesOf, tasksOfStages, type Stage } from './stages.ts';
+
+/** Where a task goes, if the workers there continue canvases. */
+export interface DrivenRoute extends DrivenQueue {
+  /** The name of the queue on the wire. */
+  readonly queue: string;
+}
+
+export interface DriverFacts {
+  /** The length of the canvas as JSON. */
+  readonly bytes: number;
+  readonly settings: Pick<WorkflowSpec, 'deadline' | 'maxParallel'>;
+  readonly nowMs: number;
+  /** Undefined if the task has no route, or if its queue needs the engine. */
+  readonly routeOf: (task: TaskElement) => DrivenRoute | undefined;
+}
+
+export type Driver =
+  | { readonly driver: 'Workers'; readonly stages: readonly Stage[]; readonly queues: ReadonlyMap<TaskElement, string> }
+  | { readonly driver: 'Engine' };
+
+const engine = { driver: 'Engine' } as const;
+
+/** AMQP has the id of a message in a short string. */
+const MAX_ID_BYTES = 255;
+
+/** The engine refuses a later start, and says why. */
+const MAX_DELAY_MS = 365 * 86_400_000;
+
+/** Base64 and the headers make a message longer than its canvas. */
+const MAX_MESSAGE_BYTES = 4 * limits.smallRunBytes;
+
+/** Whether a canvas may live as a record: while workers drive it, or while it waits for capacity in the engine. */
+export function isSmallCanvas({ root }: Canvas, { deadline }: DriverFacts['settings'], messageBytes: number): boolean {
+  if (messageBytes > MAX_MESSAGE_BYTES || deadline !== undefined) return false;
+  const all = elementsIn(root);
+  return all.length <= limits.smallRunSteps && all.every(({ kind }) => kind !== 'Map');
+}
+
+export function chooseDriver(canvas: Canvas, { bytes, settings, nowMs, routeOf }: DriverFacts): Driver {
+  if (bytes > limits.smallRunBytes || (settings.deadline ?? settings.maxParallel) !== undefined) return engine;
+  const stages = stagesOf(canvas);
+  if (stages === undefined || !hasUsableIds(canvas, stages)) return engine;
+  const tasks = tasksIn(canvas.root);
+  const routes = tasks.map(routeOf);
+  const isTooLate = ({ etaMs = nowMs, countdownMs = etaMs - nowMs }: TaskElement): boolean =>
+    countdownMs > MAX_DELAY_MS;
+  if (!routes.every((route) => route !== undefined) || tasks.some(isTooLate)) return engine;
+  if (needsResultCopies(canvas, stages, routes)) return engine;
+  return { driver: 'Workers', stages, queues: new Map(tasks.map((task, at) => [task, routes[at]?.queue ?? ''])) };
+}
+
+/** An app's own result store may lose the count of a chord, and only the engine copies other results to it. */
+function needsResultCopies({ sent }: Canvas, stages: readonly Stage[], routes: readonly DrivenRoute[]): boolean {
+  const own = routes.filter(({ hasOwnResults }) => hasOwnResults === true).length;
+  const hasChord = stages.slice(0, -1).some(({ isGroup }) => isGroup);
+  return own > 0 && (own < routes.length || hasChord || sent?.asCelery !== true);
+}
+
+/** Whether each id that the client gave can be the id of its task's message. */
+function hasUsableIds({ sent }: Canvas, stages: readonly Stage[]): boolean {
+  const ids = tasksOfStages(stages).flatMap(({ task }) => task.sent?.id ?? []);
+  const isUsable = (id: string): boolean =>
+    id !== sent?.id && decodeTaskId(id) === undefined && utf8Length(id) <= MAX_ID_BYTES;
+  return new Set(ids).size === ids.length && ids.every(isUsable);
+}

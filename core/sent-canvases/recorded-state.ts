@@ -1,0 +1,187 @@
+// Derives the engine's state of a worker-driven run from its claims and from what its workers have stored.
+import { defaultPayloadLimits, type PayloadLimits } from '#core/base/payload-limits.ts';
+import { run48Of } from '#core/base/task-id.ts';
+import type { Plan, TaskStep } from '#core/canvas/plan.ts';
+import { decideHere } from '#core/workflow/decide/decide.ts';
+import type { AttemptReport, Observation } from '#core/workflow/decide/observation.ts';
+import { countsFromDue } from '#core/workflow/evaluate/counts-from-due.ts';
+import type { StoredRun } from '#core/workflow/state/advance.ts';
+import { engineFailure } from '#core/workflow/state/failure.ts';
+import { initialState } from '#core/workflow/state/initial-state.ts';
+import { readSlot, slotBytes, slotStateAt, ticksSince, writeSlot } from '#core/workflow/state/slots.ts';
+import type { Slot, Slots } from '#core/workflow/state/slots.ts';
+import { finalSteps, hasSucceeded, isSent, RESULT_DEADLINE_MS, sentAtMsOf, wireIdOf } from './run-record.ts';
+import type { RecordedStep, RunRecord } from './run-record.ts';
+import { firstRoundOf, type RunDetails } from './stored-status.ts';
+
+/** The note of a worker also says when it began the task. */
+export type StepObservation = Observation & { readonly beganAtMs?: number };
+
+export interface RecordFacts {
+  readonly record: RunRecord;
+  readonly plan: Plan;
+  /** What the results and the notes of its steps say. */
+  readonly seen: readonly StepObservation[];
+  /** By the clock of its Redis. */
+  readonly nowMs: number;
+  readonly payloadLimits?: PayloadLimits;
+  /** Those of `failedChordsOf` whose body has no result, so that no worker may have called their errbacks. Default: none. */
+  readonly openChords?: readonly FailedChord[];
+}
+
+/** A failed header with errbacks. The last member to report calls those, and then stores the failure under `bodyId`. */
+export interface FailedChord {
+  readonly group: number;
+  readonly bodyId: string;
+}
+
+export interface RecordedState extends Pick<RunDetails, 'workers' | 'reports'> {
+  readonly stored: StoredRun;
+  /** When the steps that have begun were sent, in ticks. Their slots have the time of that begin. */
+  readonly sentTimes: readonly (readonly [step: number, atTicks: number])[];
+}
+
+/** The engine decides about a revoked, lost or oversized result itself: it looks at more than that result. */
+const ordinaryObservations: ReadonlySet<Observation['seen']> = new Set([
+  'Succeeded',
+  'Failed',
+  'Started',
+  'Retrying',
+  'Reported',
+]);
+
+/**
+ * Each step that a worker or the sender has sent is in flight or has ended, and all others wait for the engine. The claims
+ * say which those are. Results supply values and failures, and may be missing.
+ */
+export function recordedState(facts: RecordFacts): RecordedState {
+  const { record, plan, nowMs, payloadLimits = defaultPayloadLimits } = facts;
+  const { uid, name, sentAtMs: begunAtMs } = record;
+  const slots = new Uint8Array(plan.steps.length * slotBytes);
+  // A worker of an older release continues without a claim. A failure proves nothing: Celery copies it to later ids.
+  const succeeded = new Set(facts.seen.flatMap(({ seen, step }) => (seen === 'Succeeded' ? step : [])));
+  const sent = record.steps.filter((each) => isSent(record, each) || succeeded.has(each.step));
+  for (const each of sent) writeSlot(slots, each.step, publishedSlot(facts, each));
+  const ordinary = facts.seen.filter(
+    (each) => ordinaryObservations.has(each.seen) && agreesWithClaims(record, sent, each),
+  );
+  const seen = [...ordinary, ...expiredFailures(facts)];
+  for (const { step } of valuelessSuccesses(facts, succeeded)) change(slots, step, { state: 'Succeeded' });
+
+  const context = { nowTicks: ticksSince(begunAtMs, nowMs), run48: run48Of(uid), payloadLimits };
+  const run = { name, uid, namespace: '' };
+  const { records, state } = decideHere(plan, { ...initialState(begunAtMs), slots }, seen, { ...context, run });
+  const kept = new Map(records.flatMap(({ at, keep }) => (keep === undefined ? [] : [[at, keep] as const])));
+  setTimes(facts, state.slots);
+  for (const step of calledErrbacks(facts, state.slots))
+    change(state.slots, step, { state: 'Succeeded', carried: true, atTicks: context.nowTicks });
+  const stored = firstRoundOf({ uid, rev: 1 + record.claims.size, begunAtMs, slots: state.slots, kept });
+  const begun = sent.filter(({ step }) => ['Running', 'Retrying'].includes(slotStateAt(state.slots, step)));
+  const sentTimes = begun.map((each) => [each.step, publishedSlot(facts, each).atTicks] as const);
+  return { stored, sentTimes, ...detailsIn(seen) };
+}
+
+/** Gives each slot the time at which its step began or ended, in place of the time of this decision. */
+function setTimes({ record, seen }: RecordFacts, slots: Slots): void {
+  const setTime = (step: number, atMs: number): void =>
+    change(slots, step, { atTicks: ticksSince(record.sentAtMs, atMs) });
+  for (const { step, beganAtMs } of seen)
+    if (beganAtMs !== undefined && slotStateAt(slots, step) === 'Running') setTime(step, beganAtMs);
+  for (const [step, { atMs }] of record.claims)
+    if (['Succeeded', 'Failed'].includes(slotStateAt(slots, step))) setTime(step, atMs);
+}
+
+/** A limit on waiting counts from the time in the slot, so a step with such a limit gets the time at which it is due. */
+function publishedSlot({ record, plan }: RecordFacts, step: RecordedStep): Slot {
+  const planned = plan.steps[step.step];
+  const dueAtMs = planned?.kind === 'Task' && countsFromDue(planned) ? dueAtMsOf(record, step, planned) : 0;
+  const atTicks = ticksSince(record.sentAtMs, Math.max(sentAtMsOf(record, step), dueAtMs));
+  const slot = { state: 'Published', lost: 0, carried: false, attempt: 0, atTicks } as const;
+  return step.id === undefined ? slot : { ...slot, given: true };
+}
+
+function dueAtMsOf(record: RunRecord, step: RecordedStep, { etaMs, countdownMs = -Infinity }: TaskStep): number {
+  return etaMs ?? sentAtMsOf(record, step) + countdownMs;
+}
+
+/** A claimed success stands, because what follows it may be running. */
+function agreesWithClaims(record: RunRecord, sent: readonly RecordedStep[], { step, seen }: Observation): boolean {
+  return sent.some((each) => each.step === step) && (seen !== 'Failed' || !hasSucceeded(record, step));
+}
+
+/**
+ * The claimed successes without a result. If the engine needs such a value, it runs the task again. The final steps of a
+ * live run stay in flight instead, because their workers may be about to store the result.
+ */
+function valuelessSuccesses(facts: RecordFacts, succeeded: ReadonlySet<number>): readonly RecordedStep[] {
+  const { record } = facts;
+  const awaited = record.owner === 'Finished' ? [] : finalSteps(record).filter(({ step }) => !isOld(facts, step));
+  return record.steps.filter(
+    (each) => hasSucceeded(record, each.step) && !succeeded.has(each.step) && !awaited.includes(each),
+  );
+}
+
+/** The engine would repeat a failed task whose result has expired, although its client has seen the failure. */
+function expiredFailures(facts: RecordFacts): readonly Observation[] {
+  const failure = engineFailure('ResultLost', 'the task has failed, and its exception is no longer stored');
+  return [...facts.record.claims]
+    .filter(([step, { outcome }]) => outcome === 'Failed' && isOld(facts, step))
+    .map(([step]) => ({ step, member: 0, attempt: 0, seen: 'Failed', failure }));
+}
+
+function isOld({ record, nowMs }: RecordFacts, step: number): boolean {
+  return nowMs - (record.claims.get(step)?.atMs ?? nowMs) > RESULT_DEADLINE_MS;
+}
+
+/** The errbacks that workers have called: those of a failed task, and those of a chord to which all members reported. */
+function calledErrbacks({ record, plan, openChords = [] }: RecordFacts, slots: Slots): readonly number[] {
+  if (plan.sent?.asCelery !== true) return [];
+  const hasFailed = (step: number): boolean =>
+    record.claims.get(step)?.outcome === 'Failed' && slotStateAt(slots, step) === 'Failed';
+  return plan.steps.flatMap((step) => {
+    const tasks = step.kind === 'Group' ? step.members : [step.index];
+    const isOpen = openChords.some(({ group }) => group === step.index);
+    return haveReported(record, tasks) && tasks.some(hasFailed) && !isOpen ? step.linkErrors : [];
+  });
+}
+
+function haveReported({ claims }: RunRecord, steps: readonly number[]): boolean {
+  return steps.every((step) => (claims.get(step)?.outcome ?? 'Stopped') !== 'Stopped');
+}
+
+/** The chords whose errbacks a worker has called, or is about to call unless it has died. */
+export function failedChordsOf(record: RunRecord, plan: Plan): readonly FailedChord[] {
+  const groups = plan.sent?.asCelery === true ? plan.steps.filter((step) => step.kind === 'Group') : [];
+  return groups.flatMap(({ index, members, linkErrors }) => {
+    const hasFailed = haveReported(record, members) && !members.every((each) => hasSucceeded(record, each));
+    const body = record.steps.find(({ needs, isCallback }) => isCallback !== true && needs[0] === members[0]);
+    return hasFailed && linkErrors.length > 0 && body ? [{ group: index, bodyId: wireIdOf(record.uid, body) }] : [];
+  });
+}
+
+function detailsIn(seen: readonly Observation[]): Pick<RunDetails, 'workers' | 'reports'> {
+  const workers = new Map<number, { attempt: number; worker: string }>();
+  const reports = new Map<number, AttemptReport>();
+  for (const each of seen) {
+    if (each.worker !== undefined) workers.set(each.step, { attempt: 0, worker: each.worker });
+    if (each.seen === 'Reported') reports.set(each.step, { ...each.report, attempt: 0 });
+  }
+  return { workers, reports };
+}
+
+function change(slots: Slots, step: number, fields: Partial<Slot>): void {
+  writeSlot(slots, step, { ...readSlot(slots, step), ...fields });
+}
+
+/** For readers: a step whose message waits for its countdown or eta is shown as scheduled. */
+export function withSchedule(stored: StoredRun, { record, plan, nowMs }: Omit<RecordFacts, 'seen'>): StoredRun {
+  const slots = stored.slots.slice();
+  for (const each of record.steps) {
+    const step = plan.steps[each.step];
+    if (step?.kind !== 'Task' || slotStateAt(slots, each.step) !== 'Published') continue;
+    const dueAtMs = dueAtMsOf(record, each, step);
+    if (dueAtMs > nowMs)
+      change(slots, each.step, { state: 'Scheduled', atTicks: ticksSince(record.sentAtMs, dueAtMs) });
+  }
+  return { ...stored, slots };
+}

@@ -1,0 +1,88 @@
+// The status of a run that the engine does not drive. It is made when somebody looks, or when the engine takes the run over.
+import { secondsTimeOf } from '#core/base/iso-date.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
+import { run48Of } from '#core/base/task-id.ts';
+import { planVersion, type Plan } from '#core/canvas/plan.ts';
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import type { Reports } from '#core/workflow/decide/observation.ts';
+import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
+import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import type { RunIdentity } from '#core/workflow/publish/message.ts';
+import type { StoredRun } from '#core/workflow/state/advance.ts';
+import { initialState } from '#core/workflow/state/initial-state.ts';
+import { ticksSince, type Slots } from '#core/workflow/state/slots.ts';
+import { statusOf } from '#core/workflow/status/status.ts';
+import type { Workers } from '#core/workflow/status/whereabouts.ts';
+
+/** What a status shows besides the slots, each by slot. */
+export interface RunDetails {
+  /** The names of TaskQueues. */
+  readonly queues: ReadonlyMap<number, string>;
+  readonly workers: Workers;
+  readonly reports: Reports;
+}
+
+export interface StoredWithPlan extends RunDetails {
+  readonly plan: Plan;
+  readonly stored: StoredRun;
+  readonly lost?: WorkflowStatus['lost'];
+}
+
+export interface ShowOptions {
+  readonly nowMs: number;
+  readonly showResult: boolean;
+  /** Whether the run's client knows its end. Until then it is shown as running. Default false. */
+  readonly isConcluded?: boolean;
+}
+
+interface FirstRound {
+  readonly uid: string;
+  readonly rev: number;
+  readonly begunAtMs: number;
+  readonly slots: Slots;
+  readonly kept: ReadonlyMap<number, JsonText>;
+}
+
+/** A run in its first round, as the engine stores it. Whoever hands it to the engine sets its digest. */
+export function firstRoundOf({ uid, rev, begunAtMs, slots, kept }: FirstRound): StoredRun {
+  const head = {
+    uid,
+    digest: '',
+    rev,
+    begunAtMs,
+    planVersion,
+    round: 0,
+    roundsAt: [],
+    retried: 0,
+    cancelled: '',
+  } as const;
+  return { head, slots, kept, outbox: [], maps: new Map(), ledger: new Map() };
+}
+
+export function identityOf({ head: { uid, round, roundsAt } }: StoredRun): RunIdentity {
+  return { uid, run48: run48Of(uid), round, roundsAt };
+}
+
+export function viewOf({ plan, stored }: Pick<StoredWithPlan, 'plan' | 'stored'>, nowMs: number): RunView {
+  const { begunAtMs } = stored.head;
+  const state = { ...initialState(begunAtMs), slots: stored.slots, kept: stored.kept };
+  const evaluation = evaluate(plan, state, { nowTicks: ticksSince(begunAtMs, nowMs), judge: () => 'Holds' });
+  return { plan, state, evaluation, payloadLimits: defaultPayloadLimits };
+}
+
+export function statusOfStored(run: StoredWithPlan, { nowMs, showResult, isConcluded }: ShowOptions): WorkflowStatus {
+  const { stored, queues, workers, reports, lost } = run;
+  const { rev, begunAtMs } = stored.head;
+  const found = viewOf(run, nowMs);
+  const hidesEnd = found.evaluation.stage === 'Ended' && isConcluded !== true;
+  const view = hidesEnd ? { ...found, evaluation: { ...found.evaluation, stage: 'Running' as const } } : found;
+  const queueOf = (slot: number): string | undefined => queues.get(slot);
+  const previous = { conditions: [{ ...running, lastTransitionTime: secondsTimeOf(begunAtMs) }] };
+  return statusOf(
+    { identity: identityOf(stored), view, rev, begunAtMs, workers, lost, suspended: false, reports, queueOf },
+    { generation: 1, nowMs, timeText: secondsTimeOf, showResult, previous },
+  );
+}
+
+const running = { type: 'Succeeded', status: 'Unknown', reason: 'Running', message: '' } as const;

@@ -1,0 +1,17 @@
+import type { Redis } from 'ioredis';
+import { answered } from '../../brokers/redis/answered.ts';
+import { oldestFirst, type ShelfMark, type ShelfPage } from '../run-queries.ts';
+
+/** Reads a page of a sorted set of names, the latest first. Names with the time of `after` may make it longer than `most`. */
+export async function readMarks(
+  client: Redis,
+  key: string,
+  { after, most }: Pick<ShelfPage, 'after' | 'most'>,
+): Promise<readonly ShelfMark[]> {
+  const from = after?.atMs ?? '+inf';
+  const ties = after === undefined ? 0 : await answered(client.zcount(key, from, from));
+  const found = await answered(client.zrevrangebyscore(key, from, '-inf', 'WITHSCORES', 'LIMIT', 0, most + ties));
+  return found
+    .flatMap((name, at) => (at % 2 === 0 ? [{ name, atMs: Number(found[at + 1]) }] : []))
+    .filter((each) => after === undefined || oldestFirst(each, after) < 0);
+}

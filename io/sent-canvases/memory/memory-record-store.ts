@@ -1,0 +1,240 @@
+// Keeps the records of worker-driven runs and their claims in memory, as the scripts in `../redis/` do. Live records do not expire.
+import { limits } from '#core/base/limits.ts';
+import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
+import { statusOf } from '#core/celery/result-meta.ts';
+import { isComplete, type RunRecord } from '#core/sent-canvases/run-record.ts';
+import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
+import type { ObjectlessData } from '../../objectless/memory/objectless-data.ts';
+import { oldestFirst, type ObjectlessRequest, type ShelfMark } from '../../objectless/run-queries.ts';
+import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '../record-store.ts';
+import type { AddVerdict, BacklogEntry, FinishedRun, NewRecord, Poll, PollRequest } from '../record-store.ts';
+import type { RecordStore, StepClaims } from '../record-store.ts';
+import { findEntry, removeEntry, type RecordData, type RecordEntry } from './record-data.ts';
+
+/** The other contents of the same Redis. */
+export interface RecordSurroundings {
+  readonly nowMs: () => number;
+  /** The texts of results, by id. */
+  readonly results: Map<string, string>;
+  /** Whether the engine has the state of this run. */
+  readonly hasRun: (uid: string) => boolean;
+  readonly expectChord: (groupId: string, reports: number) => void;
+}
+
+export class MemoryRecordStore implements RecordStore, StepClaims {
+  readonly #store: { readonly data: ObjectlessData };
+  readonly #around: RecordSurroundings;
+
+  /** Records share names and requests with the runs of `store`. */
+  constructor(store: { readonly data: ObjectlessData }, around: Partial<RecordSurroundings> = {}) {
+    this.#store = store;
+    this.#around = { nowMs: () => 0, results: new Map(), hasRun: () => false, expectChord: () => undefined, ...around };
+  }
+
+  read(runs: readonly string[], parts?: 'WithMessage'): Promise<readonly (RunRecord | undefined)[]> {
+    const records = runs.map((run) => this.#find(run)?.record);
+    return Promise.resolve(parts === undefined ? records.map((each) => each && withoutMessage(each)) : records);
+  }
+
+  list(...[order, { after, most }]: Parameters<RecordStore['list']>): Promise<readonly ShelfMark[]> {
+    const marks = this.#in(order).map(markOf);
+    const older = marks.filter((mark) => after === undefined || oldestFirst(mark, after) < 0);
+    return Promise.resolve(older.toReversed().slice(0, most));
+  }
+
+  sizes(): ReturnType<RecordStore['sizes']> {
+    return Promise.resolve({ Live: this.#in('Live').length, Succeeded: this.#in('Succeeded').length });
+  }
+
+  showsResults(): Promise<boolean> {
+    return Promise.resolve(this.#data.showsResults);
+  }
+
+  setShowsResults(showsResults: boolean): Promise<void> {
+    this.#data.showsResults = showsResults;
+    return Promise.resolve();
+  }
+
+  setRule(...[{ name }, rule]: Parameters<RecordStore['setRule']>): Promise<void> {
+    if (rule === undefined) this.#data.rules.delete(name);
+    else this.#data.rules.set(name, rule);
+    return Promise.resolve();
+  }
+
+  /** `ruleOf`: the TaskQueue whose rule a client follows. The operator gives none. */
+  add(added: NewRecord, ruleOf?: string): Promise<AddVerdict> {
+    const verdict = this.#refusalOf(added, ruleOf);
+    if (verdict === undefined) this.#add(added);
+    const isAdded = verdict === undefined || verdict === 'Added';
+    for (const [id, { reports }] of (isAdded && added.chords) || []) this.#around.expectChord(id, reports);
+    return Promise.resolve(verdict ?? 'Added');
+  }
+
+  claim(claim: StepClaim): Promise<ClaimVerdict> {
+    return Promise.resolve(this.#claim(claim));
+  }
+
+  request(name: string, request: ObjectlessRequest): Promise<boolean> {
+    const entry = this.#find(name);
+    if (entry === undefined) return Promise.resolve(false);
+    if (request !== 'Workflow' && entry.finished !== undefined) return Promise.resolve(true);
+    const { asked } = this.#store.data;
+    asked.delete(`${request} ${name}`);
+    asked.set(`${request} ${name}`, { name, request });
+    if (request === 'Cancel') entry.record = { ...entry.record, owner: 'Operator', isCancelled: true };
+    return Promise.resolve(true);
+  }
+
+  poll({ hints, scan, taskQueues }: PollRequest): Promise<Poll> {
+    const { attention } = this.#data;
+    const live = this.#in('Live');
+    const asking = [...attention].slice(0, ATTENTION_BATCH_SIZE);
+    for (const name of asking) attention.delete(name);
+    const named = [...asking, ...hints].flatMap((run) => this.#find(run) ?? []);
+    const visited = new Set([...named, ...live.slice(scan.offset, scan.offset + scan.count)]);
+    const records = live.map(({ record }) => record);
+    const outcomes = records.flatMap(({ claims }) => [...claims.values()].map(({ outcome }) => outcome));
+    const owedBy = (queue: string): readonly string[] =>
+      records.flatMap(({ isOwed, taskQueue, name }) => (isOwed && taskQueue === queue ? [name] : []));
+    return Promise.resolve({
+      nowMs: this.#around.nowMs(),
+      records: [...visited].flatMap(({ record, finished }) => (finished === undefined ? [withoutMessage(record)] : [])),
+      hasMore: asking.length === ATTENTION_BATCH_SIZE,
+      counts: {
+        live: live.length,
+        total: records.reduce((sum, { steps }) => sum + steps.length, 0),
+        done: outcomes.filter((outcome) => outcome === 'Succeeded').length,
+      },
+      backlog: headsOf(live.flatMap(({ backlog }) => backlog ?? [])),
+      owed: new Map(taskQueues.map((queue) => [queue, owedBy(queue).slice(0, HEADS_BATCH_SIZE)])),
+    });
+  }
+
+  freeze(name: string, pin: string): ReturnType<RecordStore['freeze']> {
+    const entry = this.#find(name);
+    if (entry === undefined) return Promise.resolve(undefined);
+    entry.pin ??= pin;
+    if (entry.finished === undefined) entry.record = { ...entry.record, owner: 'Operator' };
+    return Promise.resolve({ record: withoutMessage(entry.record), pin: entry.pin });
+  }
+
+  defer(backlog: BacklogEntry): Promise<void> {
+    const entry = this.#find(backlog.name);
+    if (entry !== undefined) entry.backlog ??= backlog;
+    return Promise.resolve();
+  }
+
+  finish(runs: readonly FinishedRun[], maxFinished: number): Promise<readonly string[]> {
+    const atMs = this.#around.nowMs();
+    const names = runs.flatMap(({ name, ttlMs, surplusIds }) => {
+      const entry = this.#find(name);
+      if (entry === undefined || entry.pin !== undefined) return [];
+      for (const id of surplusIds) this.#around.results.delete(id);
+      if (entry.finished !== undefined) return [];
+      entry.finished = { atMs, expiresAtMs: atMs + ttlMs };
+      entry.record = { ...entry.record, owner: 'Finished' };
+      this.#data.attention.delete(name);
+      this.#store.data.taken.set(name, atMs);
+      return [name];
+    });
+    const newestFirst = this.#in('Succeeded').toReversed();
+    for (const [at, { record }] of newestFirst.entries())
+      if (at >= maxFinished || this.#find(record.name) === undefined) removeEntry(this.#data, record.name);
+    return Promise.resolve(names);
+  }
+
+  remove(name: string): Promise<void> {
+    removeEntry(this.#data, name);
+    return Promise.resolve();
+  }
+
+  get #data(): RecordData {
+    return this.#store.data.records;
+  }
+
+  /** The verdict if nothing is to be written. */
+  #refusalOf({ name, meta, message }: NewRecord, ruleOf: string | undefined): AddVerdict | undefined {
+    const { entries, taken, records } = this.#store.data;
+    const [known, run48] = [records.entries.get(name), run48Of(meta.uid)];
+    if (known !== undefined) return run48Of(known.record.uid) === run48 ? 'Added' : 'Taken';
+    if ([entries, taken].some((names) => names.has(name))) return 'Taken';
+    const bytes = this.#in('Live').reduce((sum, { record }) => sum + record.message.length, message.length);
+    const isClosed = ruleOf !== undefined && !records.rules.has(ruleOf);
+    return isClosed || bytes > limits.liveSmallBytes || this.#knows(run48) ? 'Refused' : undefined;
+  }
+
+  #knows(run48: string): boolean {
+    return this.#data.adopted.has(run48) || this.#find(run48) !== undefined;
+  }
+
+  #add({ name, meta, message, isOwed = false, backlog, reusedIds = [] }: NewRecord): void {
+    const { nowMs, results } = this.#around;
+    const start = { sentAtMs: nowMs(), owner: 'Workers', isCancelled: false, claims: new Map() } as const;
+    const record = { ...meta, ...start, name, isOwed, message };
+    this.#data.entries.set(name, { record, ...(backlog && { backlog }) });
+    for (const id of reusedIds) if (this.#hasResult(id, ['SUCCESS', 'FAILURE', 'REVOKED'])) results.delete(id);
+  }
+
+  #claim(claim: StepClaim): ClaimVerdict {
+    const run48 = run48Of(claim.uid);
+    const entry = this.#find(run48);
+    if (entry === undefined) return this.#knows(run48) || this.#around.hasRun(claim.uid) ? 'TakenOver' : 'Unrecorded';
+    const [{ owner }, step] = [entry.record, decodeTaskId(claim.stepId)?.step ?? NaN];
+    if (owner === 'Workers') return this.#claimIn(entry, step, claim);
+    return owner === 'Operator' ? this.#claimInFrozen(entry, step, claim) : 'Duplicate';
+  }
+
+  #claimInFrozen({ record }: RecordEntry, step: number, { stepId, outcome }: StepClaim): ClaimVerdict {
+    const hasFailedTwice = outcome === 'Failed' && record.claims.get(step)?.outcome === outcome;
+    return hasFailedTwice && !this.#hasResult(stepId, ['SUCCESS', 'FAILURE']) ? 'Granted' : 'TakenOver';
+  }
+
+  #claimIn(entry: RecordEntry, step: number, { stepId, outcome, isChordMember }: StepClaim): ClaimVerdict {
+    const { record } = entry;
+    const earlier = record.claims.get(step);
+    if (earlier === undefined) {
+      entry.record = { ...record, claims: new Map(record.claims).set(step, { outcome, atMs: this.#around.nowMs() }) };
+      if (outcome !== 'Succeeded' || isComplete(entry.record)) this.#data.attention.add(record.name);
+      return 'Granted';
+    }
+    const isStored = this.#hasResult(stepId, ['SUCCESS', 'FAILURE']);
+    if (earlier.outcome === outcome) return isChordMember || !isStored ? 'Granted' : 'Duplicate';
+    if (isStored) return 'Duplicate';
+    entry.record = { ...record, owner: 'Operator' };
+    this.#data.attention.add(record.name);
+    return 'TakenOver';
+  }
+
+  #hasResult(id: string, states: readonly (string | undefined)[]): boolean {
+    return states.includes(statusOf(this.#around.results.get(id) ?? ''));
+  }
+
+  /** An expired record cannot be read, and stays in the indexes until the next `finish`. */
+  #find(run: string): RecordEntry | undefined {
+    const entry = findEntry(this.#data, run);
+    return (entry?.finished?.expiresAtMs ?? Infinity) > this.#around.nowMs() ? entry : undefined;
+  }
+
+  /** The oldest first. */
+  #in(order: 'Live' | 'Succeeded'): readonly RecordEntry[] {
+    return [...this.#data.entries.values()]
+      .filter(({ finished }) => (finished === undefined) === (order === 'Live'))
+      .sort((one, other) => oldestFirst(markOf(one), markOf(other)));
+  }
+}
+
+function withoutMessage(record: RunRecord): RunRecord {
+  return { ...record, message: '' };
+}
+
+function markOf({ record, finished }: RecordEntry): ShelfMark {
+  return { name: record.name, atMs: finished?.atMs ?? record.sentAtMs };
+}
+
+/** The first entries of each queue. */
+function headsOf(backlog: readonly BacklogEntry[]): readonly BacklogEntry[] {
+  const mark = ({ name, dueAtMs }: BacklogEntry): ShelfMark => ({ name, atMs: Math.floor(dueAtMs) });
+  const inOrder = backlog.toSorted((one, other) => oldestFirst(mark(one), mark(other)));
+  const queues = [...new Set(backlog.map(({ queue }) => queue))].sort();
+  return queues.flatMap((queue) => inOrder.filter((each) => each.queue === queue).slice(0, HEADS_BATCH_SIZE));
+}

@@ -1,0 +1,61 @@
+-- Adds the records of canvases, before their first messages are sent. Clients of both runtimes and the operator call it.
+-- A repeated call changes nothing. `records.lua` has the keys.
+--
+-- ARGV: the connection's `resultKeyPrefix`; the beginning of the indexes; the TaskQueue whose rule a client follows, or ''
+-- for the operator; the beginning of the keys of results. Then follow eight values for each canvas: its name, its UID, the
+-- number of its steps, `meta`, `message`, `owed` or '', `backlog` or '', and a JSON list of the ids that may have the
+-- result of an earlier run, or ''.
+-- Returns for each `Added`; `Taken` if another run has or had the name; or `Refused` if the rule has ended or the records
+-- have used up their memory.
+--include records.lua
+
+local prefix, index, ruleOf, results = unpack(ARGV, 1, 4)
+local verdicts, entries, bytes, total = {}, {}, 0, 0
+local isOpen = ruleOf == '' or redis.call('SISMEMBER', index .. 'direct', ruleOf) == 1
+local free = MAX_RECORD_BYTES - tonumber(redis.call('HGET', index .. 'counts', 'bytes') or 0)
+local now = nowMs()
+
+-- A state that is no end stays: the app may have written it for the task that is about to run.
+local function deleteEndedResults(ids)
+  for _, id in ipairs(cjson.decode(ids)) do
+    local status = string.match(redis.call('GETRANGE', results .. id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+    if status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED' then redis.call('DEL', results .. id) end
+  end
+end
+
+local function add(name, uid, steps, meta, message, owed, backlog, reusedIds)
+  local run48 = run48Of(uid)
+  local known = redis.call('HGET', index .. 'records', name)
+  if known then return known == run48 and 'Added' or 'Taken' end
+  if redis.call('HEXISTS', index .. 'heads', name) == 1 or redis.call('ZSCORE', index .. 'taken', name) then return 'Taken' end
+  if not isOpen or bytes + #message > free then return 'Refused' end
+  local key = recordKey(prefix, run48)
+  if redis.call('EXISTS', key) == 1 then return 'Refused' end
+  redis.call('HSET', key, 'index', index, 'name', name, 'at', now, 'total', steps, 'meta', meta, 'message', message)
+  redis.call('EXPIRE', key, RECORD_SECONDS)
+  redis.call('HSET', index .. 'records', name, run48)
+  if owed ~= '' then
+    redis.call('HSET', key, 'owed', owed)
+    redis.call('ZADD', index .. 'owed:' .. owed, now, name)
+    redis.call('EXPIRE', index .. 'owed:' .. owed, RECORD_SECONDS)
+  end
+  if backlog ~= '' then
+    redis.call('HSET', key, 'backlog', backlog)
+    redis.call('ZADD', index .. 'backlog', 0, backlog)
+  end
+  if reusedIds ~= '' then deleteEndedResults(reusedIds) end
+  entries[#entries + 1], entries[#entries + 2] = now, name
+  bytes, total = bytes + #message, total + steps
+  return 'Added'
+end
+
+for at = 5, #ARGV, 8 do verdicts[#verdicts + 1] = add(unpack(ARGV, at, at + 7)) end
+if #entries > 0 then
+  redis.call('ZADD', index .. 'driven', unpack(entries))
+  redis.call('HINCRBY', index .. 'counts', 'bytes', bytes)
+  -- The first records make the indexes, and the operator renews them from then on.
+  if redis.call('HINCRBY', index .. 'counts', 'total', total) == total then
+    for _, name in ipairs({'records', 'driven', 'counts', 'backlog'}) do renew(index .. name) end
+  end
+end
+return verdicts

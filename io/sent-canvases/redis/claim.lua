@@ -1,0 +1,59 @@
+-- Decides for each step that has ended whether its worker continues the canvas (`core/sent-canvases/step-claim.ts`). The
+-- workers of both runtimes call it before they send anything and before they store the result. A repeated call changes nothing.
+--
+-- ARGV[1] is the connection's `resultKeyPrefix`. Then follow five values for each claim: the UID of the run, the index of
+-- the step, its outcome, the key of the result under its encoded id, and '1' for a member of a chord or else ''.
+-- Returns a `ClaimVerdict` for each.
+--include records.lua
+
+local prefix, verdicts, doneByIndex, hasFlagged = ARGV[1], {}, {}, {}
+local now
+
+-- A worker stores the result after it has sent what follows. Without one, the worker of the first claim may have died.
+local function hasStoredEnd(resultKey)
+  local status = string.match(redis.call('GETRANGE', resultKey, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+  return status == 'SUCCESS' or status == 'FAILURE'
+end
+
+local function flag(index, name)
+  redis.call('SADD', index .. 'attention', name)
+  hasFlagged[index] = true
+end
+
+local function decide(uid, step, outcome, resultKey, isChordMember)
+  local key = recordKey(prefix, run48Of(uid))
+  local index, name, total, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'owner', step))
+  if owner == 'Operator' then
+    -- The takeover takes the result of a claimed failure as proof that its errbacks were sent, so they must be sent first.
+    local owesErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
+    return owesErrbacks and 'Granted' or 'TakenOver'
+  end
+  if not index then
+    return redis.call('EXISTS', prefix .. 'arp:r:' .. uid .. ':h') == 1 and 'TakenOver' or 'Unrecorded'
+  end
+  if owner == 'Finished' then return 'Duplicate' end
+  if earlier then
+    local isStored = hasStoredEnd(resultKey)
+    if string.match(earlier, '^%S+') == outcome then return (isChordMember or not isStored) and 'Granted' or 'Duplicate' end
+    if isStored then return 'Duplicate' end
+    -- The first execution may have continued, and this one has ended in another way.
+    redis.call('HSET', key, 'owner', 'Operator')
+    flag(index, name)
+    return 'TakenOver'
+  end
+  now = now or nowMs()
+  redis.call('HSET', key, step, outcome .. ' ' .. now)
+  if outcome == 'Succeeded' then
+    doneByIndex[index] = (doneByIndex[index] or 0) + 1
+    if redis.call('HINCRBY', key, 'done', 1) < tonumber(total) then return 'Granted' end
+  end
+  flag(index, name)
+  return 'Granted'
+end
+
+for at = 2, #ARGV, 5 do
+  verdicts[#verdicts + 1] = decide(ARGV[at], ARGV[at + 1], ARGV[at + 2], ARGV[at + 3], ARGV[at + 4] ~= '')
+end
+for index, count in pairs(doneByIndex) do redis.call('HINCRBY', index .. 'counts', 'done', count) end
+for index in pairs(hasFlagged) do renew(index .. 'attention') end
+return verdicts

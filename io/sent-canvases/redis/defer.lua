@@ -1,0 +1,10 @@
+-- Puts a live run into the backlog. ARGV: the connection's `resultKeyPrefix`, the beginning of the indexes, the name, and
+-- its member in the backlog.
+--include records.lua
+local prefix, index, name, member = unpack(ARGV)
+local run48 = redis.call('ZSCORE', index .. 'driven', name) and redis.call('HGET', index .. 'records', name)
+local key = run48 and recordKey(prefix, run48)
+if not key or redis.call('EXISTS', key) == 0 or redis.call('HSETNX', key, 'backlog', member) == 0 then return 0 end
+redis.call('ZADD', index .. 'backlog', 0, member)
+renew(index .. 'backlog')
+return 1

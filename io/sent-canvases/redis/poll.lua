@@ -1,0 +1,60 @@
+-- One reading of the audit: `Poll` in `record-store.ts`. ARGV: the connection's `resultKeyPrefix`, the beginning of the
+-- indexes, and the `PollRequest` as JSON with both batch sizes. Returns the time, whether more runs ask for attention, the
+-- three counts, the records, the first members of the backlog, and a list of owed names for each TaskQueue.
+--include records.lua
+--include read-record.lua
+--include unlist.lua
+
+local prefix, index, request = ARGV[1], ARGV[2], cjson.decode(ARGV[3])
+local records, isRead, backlog, owed = {}, {}, {}, {}
+local live = redis.call('ZCARD', index .. 'driven')
+if live == 0 then
+  -- Records that have expired leave their numbers behind.
+  if redis.call('EXISTS', index .. 'counts') == 1 then redis.call('DEL', index .. 'counts', index .. 'attention', index .. 'backlog') end
+  return {nowMs(), 0, 0, '0', '0', records, backlog, owed}
+end
+
+local function visit(run)
+  local text, fields = readRecord(prefix, index, run, false)
+  if not text then
+    if #run ~= 12 then removeRecord(prefix, index, run) end
+  elseif not isRead[fields.name] and fields.owner ~= 'Finished' then
+    isRead[fields.name], records[#records + 1] = true, text
+  end
+  return text
+end
+
+local asking = redis.call('SPOP', index .. 'attention', request.attentionBatchSize)
+for _, name in ipairs(asking) do visit(name) end
+for _, run in ipairs(request.hints) do visit(run) end
+local scan = request.scan
+if scan.count > 0 then
+  for _, name in ipairs(redis.call('ZRANGE', index .. 'driven', scan.offset, scan.offset + scan.count - 1)) do
+    if visit(name) then renew(recordKey(prefix, redis.call('HGET', index .. 'records', name))) end
+  end
+  for _, name in ipairs({'records', 'driven', 'counts', 'backlog'}) do renew(index .. name) end
+end
+
+-- A member begins with its queue and a line feed, so the next queue begins after the character that follows that.
+local from = '-'
+while #backlog < 100 * request.headsBatchSize do
+  local first = redis.call('ZRANGEBYLEX', index .. 'backlog', from, '+', 'LIMIT', 0, 1)[1]
+  if not first then break end
+  from = '(' .. string.match(first, '^[^\n]*') .. '\11'
+  for _, member in ipairs(redis.call('ZRANGEBYLEX', index .. 'backlog', '[' .. first, from, 'LIMIT', 0, request.headsBatchSize)) do
+    if redis.call('HEXISTS', index .. 'records', string.match(member, '[^\n]*$')) == 1 then backlog[#backlog + 1] = member
+    else redis.call('ZREM', index .. 'backlog', member) end
+  end
+end
+
+for at, taskQueue in ipairs(request.taskQueues) do
+  local key = index .. 'owed:' .. taskQueue
+  owed[at] = redis.call('ZRANGE', key, 0, request.headsBatchSize - 1)
+  if #owed[at] > 0 then
+    renew(key)
+    if not redis.call('ZSCORE', index .. 'driven', owed[at][1]) then redis.call('ZREM', key, owed[at][1]) end
+  end
+end
+
+local total, done = unpack(redis.call('HMGET', index .. 'counts', 'total', 'done'))
+return {nowMs(), #asking == request.attentionBatchSize and 1 or 0, live, total or '0', done or '0', records, backlog, owed}

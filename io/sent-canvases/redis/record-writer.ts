@@ -1,0 +1,72 @@
+// A sender's side of the records of worker-driven runs. The operator and the TypeScript client use it.
+import type { Redis } from 'ioredis';
+import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { addRecordsLua, removeRecordsLua, requestOfRecordLua } from '../../brokers/lua-scripts.ts';
+import { answered } from '../../brokers/redis/answered.ts';
+import type { ObjectlessRequest } from '../../objectless/run-queries.ts';
+import { JoinedCalls } from '../../redis/joined-calls.ts';
+import { redisScript } from '../../redis/redis-script.ts';
+import { RedisChordCounter } from '../../results/redis/redis-chord-counter.ts';
+import type { AddVerdict, NewRecord } from '../record-store.ts';
+import { backlogMember } from './record-text.ts';
+
+const addRecords = redisScript(addRecordsLua);
+const requestOfRecord = redisScript(requestOfRecordLua);
+const removeRecords = redisScript(removeRecordsLua);
+
+export interface RecordLocation {
+  /** The Redis of the results. */
+  readonly client: Redis;
+  /** The connection's `resultKeyPrefix`. */
+  readonly prefix: string;
+  readonly indexPrefix: string;
+}
+
+export function resultKeysOf(prefix: string): string {
+  return resultPlaces(prefix)[0] + resultKeyPrefix;
+}
+
+export class RecordWriter {
+  readonly #place: RecordLocation;
+  readonly #chords: RedisChordCounter;
+  readonly #adds: JoinedCalls<AddVerdict[], readonly string[]>;
+
+  /** `ruleOf`: the TaskQueue whose rule a client follows. Empty for the operator. */
+  constructor(place: RecordLocation, ruleOf: string) {
+    const { client, prefix, indexPrefix } = place;
+    const start = [prefix, indexPrefix, ruleOf, resultKeysOf(prefix)];
+    this.#place = place;
+    this.#chords = new RedisChordCounter(client, prefix);
+    this.#adds = new JoinedCalls(
+      (records) => answered(addRecords.run(client, [], [...start, ...records.flat()])) as Promise<AddVerdict[]>,
+    );
+  }
+
+  /** Records that are added at the same moment share one call. */
+  async add({ name, meta, message, isOwed, backlog, reusedIds = [], chords }: NewRecord): Promise<AddVerdict> {
+    const { answer, at } = this.#adds.add([
+      name,
+      meta.uid,
+      String(meta.steps.length),
+      JSON.stringify(meta),
+      message,
+      isOwed === true ? meta.taskQueue : '',
+      backlog === undefined ? '' : backlogMember(backlog),
+      reusedIds.length === 0 ? '' : JSON.stringify(reusedIds),
+    ]);
+    const verdict = (await answer)[at] ?? 'Refused';
+    if (verdict === 'Added') for (const [id, { reports }] of chords ?? []) await this.#chords.expect(id, reports);
+    return verdict;
+  }
+
+  async request(name: string, request: ObjectlessRequest): Promise<boolean> {
+    const { client, prefix, indexPrefix } = this.#place;
+    return (await answered(requestOfRecord.run(client, [], [prefix, indexPrefix, name, request]))) === 1;
+  }
+
+  async remove(name: string): Promise<void> {
+    const { client, prefix, indexPrefix } = this.#place;
+    await answered(removeRecords.run(client, [], [prefix, indexPrefix, name]));
+  }
+}

@@ -1,0 +1,152 @@
+// Keeps the records of a connection's worker-driven runs in the Redis of the results. `records.lua` has the keys.
+import type { Redis } from 'ioredis';
+import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
+import type { RunRecord } from '#core/sent-canvases/run-record.ts';
+import { BrokerKeys } from '../../brokers/broker-keys.ts';
+import * as lua from '../../brokers/lua-scripts.ts';
+import { answered } from '../../brokers/redis/answered.ts';
+import { rememberedNames } from '../../objectless/objectless-store.ts';
+import type { ObjectlessRequest, ShelfMark, ShelfPage } from '../../objectless/run-queries.ts';
+import { readMarks } from '../../objectless/redis/read-marks.ts';
+import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
+import { afterlifeSeconds } from '../../runs/run-keys.ts';
+import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '../record-store.ts';
+import type {
+  AddVerdict,
+  BacklogEntry,
+  FinishedRun,
+  NewRecord,
+  Poll,
+  PollRequest,
+  RecordStore,
+} from '../record-store.ts';
+import { backlogMember, parseBacklogMember, parseRecord } from './record-text.ts';
+import { RecordWriter, resultKeysOf, type RecordLocation } from './record-writer.ts';
+
+const scripts = {
+  read: redisScript(lua.readRecordsLua),
+  poll: redisScript(lua.pollRecordsLua),
+  freeze: redisScript(lua.freezeRecordLua),
+  defer: redisScript(lua.deferRecordLua),
+  finish: redisScript(lua.finishRecordsLua),
+};
+
+const READ_BATCH_SIZE = 250;
+
+const orders = { Live: 'driven', Succeeded: 'finished' } as const;
+
+/** The Redis that has the traffic rules, and the connection's `keyPrefix`. */
+export interface RuleLocation {
+  readonly client: Redis;
+  readonly prefix: string;
+}
+
+type PollReply = [string, number, number, string, string, string[], string[], string[][]];
+
+export class RedisRecordStore implements RecordStore {
+  readonly #place: RecordLocation;
+  readonly #rules: RuleLocation;
+  readonly #writer: RecordWriter;
+
+  constructor(place: RecordLocation, rules: RuleLocation = { client: place.client, prefix: '' }) {
+    this.#place = place;
+    this.#rules = rules;
+    this.#writer = new RecordWriter(place, '');
+  }
+
+  async read(runs: readonly string[], parts?: 'WithMessage'): Promise<readonly (RunRecord | undefined)[]> {
+    const texts: string[] = [];
+    while (texts.length < runs.length) {
+      const batch = runs.slice(texts.length, texts.length + READ_BATCH_SIZE);
+      texts.push(...((await this.#run(scripts.read, [parts === undefined ? '' : '1', ...batch])) as string[]));
+    }
+    return texts.map(parseRecord);
+  }
+
+  list(order: 'Live' | 'Succeeded', page: Pick<ShelfPage, 'after' | 'most'>): Promise<readonly ShelfMark[]> {
+    return readMarks(this.#place.client, this.#place.indexPrefix + orders[order], page);
+  }
+
+  async sizes(): Promise<Readonly<Record<'Live' | 'Succeeded', number>>> {
+    const size = (order: string): Promise<number> => this.#place.client.zcard(this.#place.indexPrefix + order);
+    const [Live, Succeeded] = await answered(Promise.all([size(orders.Live), size(orders.Succeeded)]));
+    return { Live, Succeeded };
+  }
+
+  add(record: NewRecord): Promise<AddVerdict> {
+    return this.#writer.add(record);
+  }
+
+  remove(name: string): Promise<void> {
+    return this.#writer.remove(name);
+  }
+
+  request(name: string, request: ObjectlessRequest): Promise<boolean> {
+    return this.#writer.request(name, request);
+  }
+
+  async showsResults(): Promise<boolean> {
+    return (await answered(this.#place.client.get(`${this.#place.indexPrefix}shows-results`))) === 'true';
+  }
+
+  async setShowsResults(showsResults: boolean): Promise<void> {
+    const { client, indexPrefix } = this.#place;
+    await answered(client.set(`${indexPrefix}shows-results`, String(showsResults), 'EX', afterlifeSeconds));
+  }
+
+  async poll(request: PollRequest): Promise<Poll> {
+    const sizes = { attentionBatchSize: ATTENTION_BATCH_SIZE, headsBatchSize: HEADS_BATCH_SIZE };
+    const reply = (await this.#run(scripts.poll, [JSON.stringify({ ...request, ...sizes })])) as PollReply;
+    const [nowMs, hasMore, live, total, done, texts, backlog, owed] = reply;
+    const records: RunRecord[] = [];
+    for (const text of texts) {
+      const record = parseRecord(text);
+      // Nothing can be done for a damaged record. Without it the canvas goes on as it would in Celery.
+      if (record === undefined) await this.remove(text.slice(0, text.indexOf('\n')));
+      else records.push(record);
+    }
+    return {
+      nowMs: Number(nowMs),
+      records,
+      hasMore: hasMore === 1,
+      counts: { live, total: Number(total), done: Number(done) },
+      backlog: backlog.map(parseBacklogMember),
+      owed: new Map(request.taskQueues.map((name, at) => [name, owed[at] ?? []])),
+    };
+  }
+
+  async freeze(name: string, pin: string): ReturnType<RecordStore['freeze']> {
+    const [text, kept = pin] = (await this.#run(scripts.freeze, [name, pin])) as string[];
+    const record = parseRecord(text);
+    return record && { record, pin: kept };
+  }
+
+  async defer(entry: BacklogEntry): Promise<void> {
+    await this.#run(scripts.defer, [entry.name, backlogMember(entry)]);
+  }
+
+  async finish(runs: readonly FinishedRun[], maxFinished: number): Promise<readonly string[]> {
+    const args = [resultKeysOf(this.#place.prefix), maxFinished, rememberedNames, JSON.stringify(runs)];
+    return (await this.#run(scripts.finish, args)) as string[];
+  }
+
+  /** Clients find the rule in the Redis of the traffic rules, and `add.lua` checks it in that of the results. */
+  async setRule(...[{ name, queueName }, stored]: Parameters<RecordStore['setRule']>): Promise<void> {
+    const { client, prefix, indexPrefix } = this.#place;
+    const [rules, key] = [this.#rules.client, new BrokerKeys(this.#rules.prefix).directRule(queueName)];
+    const open = `${indexPrefix}direct`;
+    if (stored === undefined) {
+      await answered(Promise.all([client.srem(open, name), rules.del(key)]));
+      return;
+    }
+    const rule: DirectRule = { ...stored.rule, prefix, indexPrefix };
+    await answered(Promise.all([client.sadd(open, name), client.expire(open, afterlifeSeconds)]));
+    const fields = { rule: JSON.stringify(rule), routes: JSON.stringify(stored.routes) };
+    await answered(Promise.all([rules.hset(key, fields), rules.expire(key, afterlifeSeconds)]));
+  }
+
+  #run(script: RedisScript, args: readonly ScriptArgument[]): Promise<unknown> {
+    const { client, prefix, indexPrefix } = this.#place;
+    return answered(script.run(client, [], [prefix, indexPrefix, ...args]));
+  }
+}

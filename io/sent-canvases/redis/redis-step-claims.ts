@@ -1,0 +1,32 @@
+// Claims the ends of steps for a TypeScript worker.
+import type { Redis } from 'ioredis';
+import { decodeTaskId } from '#core/base/task-id.ts';
+import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
+import { claimStepsLua } from '../../brokers/lua-scripts.ts';
+import { answered } from '../../brokers/redis/answered.ts';
+import { JoinedCalls } from '../../redis/joined-calls.ts';
+import { redisScript } from '../../redis/redis-script.ts';
+import type { StepClaims } from '../record-store.ts';
+import { resultKeysOf } from './record-writer.ts';
+
+const claimSteps = redisScript(claimStepsLua);
+
+export class RedisStepClaims implements StepClaims {
+  readonly #resultKeys: string;
+  readonly #claims: JoinedCalls<ClaimVerdict[], readonly string[]>;
+
+  /** `client` is the Redis of the results, and `prefix` the connection's `resultKeyPrefix`. */
+  constructor(client: Redis, prefix: string) {
+    this.#resultKeys = resultKeysOf(prefix);
+    this.#claims = new JoinedCalls(
+      (claims) => answered(claimSteps.run(client, [], [prefix, ...claims.flat()])) as Promise<ClaimVerdict[]>,
+    );
+  }
+
+  /** Steps that end at the same moment share one call. */
+  async claim({ uid, stepId, outcome, isChordMember }: StepClaim): Promise<ClaimVerdict> {
+    const step = String(decodeTaskId(stepId)?.step);
+    const { answer, at } = this.#claims.add([uid, step, outcome, this.#resultKeys + stepId, isChordMember ? '1' : '']);
+    return (await answer)[at] ?? 'TakenOver';
+  }
+}

@@ -1,0 +1,6 @@
+-- Deletes records. A sender calls it when the first message could not be sent, so that the audit does not start the canvas.
+-- ARGV: the connection's `resultKeyPrefix`, the beginning of the indexes, then names.
+--include records.lua
+--include unlist.lua
+for at = 3, #ARGV do removeRecord(ARGV[1], ARGV[2], ARGV[at]) end
+return #ARGV - 2

@@ -1,0 +1,107 @@
+// Shows the runs without an object of one connection: those of the engine, and the worker-driven ones, whose status is made
+// from their records. A run moves only from the second store to the first, so the records are always asked first.
+import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import { withSchedule } from '#core/sent-canvases/recorded-state.ts';
+import type { RunRecord } from '#core/sent-canvases/run-record.ts';
+import { statusOfStored } from '#core/sent-canvases/stored-status.ts';
+import type { StoredRun } from '#core/workflow/state/advance.ts';
+import type { ObjectlessReader } from '#io/objectless/objectless-store.ts';
+import { oldestFirst, type ObjectlessRequest } from '#io/objectless/run-queries.ts';
+import type { Shelf, ShelvedRun } from '#io/objectless/objectless-store.ts';
+import type { ShelfMark, ShelfPage } from '#io/objectless/run-queries.ts';
+import { abridged } from '#io/objectless/objectless-text.ts';
+import type { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
+import { parseSmallState } from '#io/objectless/released-small-runs.ts';
+import type { ResultStore } from '#io/results/result-store.ts';
+import { showsResult } from '../../controllers/workflow/workflow-settings.ts';
+import { finishedStatus, observeSteps, SHOWN_BYTES, stateOfRecord } from '../../sent-canvases/recorded-run.ts';
+import { translateRecord, type ReadingContext } from '../../sent-canvases/recorded-run.ts';
+
+export interface RunSources extends ReadingContext {
+  readonly store: RedisObjectlessStore;
+  readonly results: Pick<ResultStore, 'read' | 'glance'>;
+}
+
+/** For one request. */
+export class AllRuns implements ObjectlessReader {
+  readonly #sources: RunSources;
+  #showsResults: Promise<boolean> | undefined;
+
+  constructor(sources: RunSources) {
+    this.#sources = sources;
+  }
+
+  async list(shelf: Shelf, asked: ShelfPage): Promise<readonly ShelvedRun[]> {
+    const { store } = this.#sources;
+    const { most, skipsSmall = false, smallWith = '' } = asked;
+    const marks = shelf === 'Failed' || (shelf === 'Live' && skipsSmall) ? [] : await store.records.list(shelf, asked);
+    const stored = await store.list(shelf, asked);
+    const all = new Map<string, ShelfMark & { readonly run?: ObjectlessRun }>(marks.map((mark) => [mark.name, mark]));
+    for (const { atMs, run } of stored) all.set(run.metadata.name, { name: run.metadata.name, atMs, run });
+    const page = [...all.values()].sort((one, other) => oldestFirst(other, one)).slice(0, most);
+    const names = page.flatMap(({ name, run }) => (run === undefined ? name : []));
+    const records = (await store.records.read(names, 'WithMessage')).filter((each) => each !== undefined);
+    const wanted = records.filter(({ name, id }) => `${name} ${id}`.toLowerCase().includes(smallWith));
+    const shown = new Map(await Promise.all(wanted.map(async (each) => [each.name, await this.#show(each)] as const)));
+    const listed = page.flatMap(({ name, atMs, run = shown.get(name)?.run }) =>
+      run ? [{ atMs, run: abridged(run) }] : [],
+    );
+    // An empty page would look like the end.
+    return listed.length > 0 || page.length === 0 ? listed : this.list(shelf, { ...asked, after: page.at(-1) });
+  }
+
+  async counts(): Promise<Readonly<Record<Shelf, number>>> {
+    const { store } = this.#sources;
+    const [{ Live, Succeeded }, counts] = await Promise.all([store.records.sizes(), store.counts()]);
+    return { ...counts, Live: counts.Live + Live, Succeeded: counts.Succeeded + Succeeded };
+  }
+
+  async read(name: string): Promise<ObjectlessRun | undefined> {
+    const { store } = this.#sources;
+    const [record] = await store.records.read([name], 'WithMessage');
+    return (record && (await this.#show(record))?.run) ?? store.read(name);
+  }
+
+  /** The state of a run that the run store does not have. Undefined if the engine has taken the run over since. */
+  async readState({ metadata: { name, uid } }: ObjectlessRun): Promise<StoredRun | undefined> {
+    const { store } = this.#sources;
+    const [record] = await store.records.read([name], 'WithMessage');
+    if (record !== undefined) return record.uid === uid ? (await this.#show(record))?.stored : undefined;
+    const released = await store.released.readSmall(name);
+    return released?.uid === uid ? parseSmallState(released)?.stored : undefined;
+  }
+
+  apart(uid: string): Promise<string | undefined> {
+    return this.#sources.store.apart(uid);
+  }
+
+  async ask(name: string, request: ObjectlessRequest): Promise<boolean> {
+    const { store } = this.#sources;
+    return (await store.records.request(name, request)) || store.ask(name, request);
+  }
+
+  async #show(record: RunRecord): Promise<{ readonly run: ObjectlessRun; readonly stored: StoredRun } | undefined> {
+    const { ref, results, store } = this.#sources;
+    const translated = translateRecord(record, this.#sources);
+    if (translated === undefined) return undefined;
+    const [{ workflow, plan }, nowMs] = [translated, Date.now()];
+    const seen = await observeSteps(record, { results, maxBytes: SHOWN_BYTES });
+    const found = stateOfRecord(record, plan, this.#sources, { seen, nowMs });
+    const state = { ...found, stored: withSchedule(found.stored, { record, plan, nowMs }) };
+    const showResult = (await (this.#showsResults ??= store.records.showsResults())) && showsResult(workflow);
+    const status =
+      record.owner === 'Finished'
+        ? finishedStatus(record, state, showResult)
+        : statusOfStored(state, { nowMs, showResult });
+    const run: ObjectlessRun = {
+      ...workflow,
+      metadata: {
+        ...workflow.metadata,
+        resourceVersion: String(state.stored.head.rev + Number(record.owner === 'Finished')),
+      },
+      status: { ...status, home: { connection: ref.name, runId: '' } },
+      objectless: { ...workflow.objectless, isSmall: true },
+    };
+    return { run, stored: state.stored };
+  }
+}

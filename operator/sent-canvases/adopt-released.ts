@@ -1,0 +1,85 @@
+// Hands the live small runs of an operator of 0.4.0 to the engine, as fast as that has capacity for them.
+import type { Canvas } from '#core/canvas/element.ts';
+import type { Plan } from '#core/canvas/plan.ts';
+import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { WorkflowSpec } from '#core/resources/workflow.ts';
+import type { StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
+import { recoveredRun } from '#core/workflow/recovery/recover.ts';
+import { ticksSince } from '#core/workflow/state/slots.ts';
+import { sentCanvasIn } from '#io/compression/packed-canvas.ts';
+import { parseRun } from '#io/objectless/objectless-text.ts';
+import {
+  parseSmallState,
+  type ReleasedSmallStore,
+  type SmallRecord,
+  type SmallState,
+} from '#io/objectless/released-small-runs.ts';
+import { sentPlanOf } from '../controllers/workflow/workflow-plan.ts';
+import type { AuditScope } from './audit-scope.ts';
+import type { EngineCapacity } from './engine-capacity.ts';
+import { storeLive, type RunChange } from './take-over.ts';
+
+const SCAN_BATCH_SIZE = 250;
+
+export class ReleasedRuns {
+  readonly #scope: AuditScope;
+  readonly #store: ReleasedSmallStore;
+  readonly #capacity: EngineCapacity;
+  #offset = 0;
+  #isLedgerCleared = false;
+
+  constructor(scope: AuditScope, store: ReleasedSmallStore, capacity: EngineCapacity) {
+    this.#scope = scope;
+    this.#store = store;
+    this.#capacity = capacity;
+  }
+
+  /** Looks at the next runs. Those with a task in flight go at once: their number is bounded, and results await them. */
+  async scan(): Promise<void> {
+    if (!this.#isLedgerCleared) await this.#store.clearSmallLedger();
+    this.#isLedgerCleared = true;
+    const records = await this.#store.scanSmall(this.#offset, SCAN_BATCH_SIZE);
+    const nowMs = this.#scope.engine.storeNowMs();
+    const admitted = records.filter((record) => {
+      const { dueAtMs, queues } = parseSmallState(record) ?? {};
+      const [queue = 'default'] = queues?.values() ?? [];
+      return dueAtMs === undefined || this.#capacity.admit({ queue, dueAtMs, name: record.name }, nowMs);
+    });
+    const results = await Promise.allSettled(admitted.map((record) => this.#adopt(record)));
+    for (const { name } of admitted) this.#capacity.arrived(name);
+    const adopted = results.filter((each) => each.status === 'fulfilled' && each.value).length;
+    this.#offset = records.length === 0 ? 0 : this.#offset + records.length - adopted;
+    for (const each of results) if (each.status === 'rejected') throw each.reason;
+  }
+
+  /** Resolves to false if no such run has this name. */
+  async takeOver(name: string, change?: RunChange): Promise<boolean> {
+    const record = await this.#store.readSmall(name);
+    if (record !== undefined) await this.#adopt(record, change);
+    return record !== undefined;
+  }
+
+  async #adopt(record: SmallRecord, change: RunChange = (run) => run): Promise<boolean> {
+    const { shelf, reflectors, engine } = this.#scope;
+    const [{ name, uid }, workflow, state] = [record, parseRun(record.head, record.spec), parseSmallState(record)];
+    if (workflow === undefined || state === undefined) return false;
+    // An old backup has the records of runs that have got their Workflows since.
+    if (reflectors.workflows.get(`${workflow.metadata.namespace}/${name}`)?.status?.runUid === uid)
+      return shelf.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
+    const plan = sentPlanOf(workflow, canvasOf(workflow, record));
+    const run = await storeLive(workflow, recoveredIfLost(state, plan, engine.storeNowMs()), this.#scope);
+    return shelf.change(name, (live) => (live ? undefined : { is: 'TakeOver', run: change(run), state: record.state }));
+  }
+}
+
+function canvasOf({ spec }: ObjectlessRun, { apart }: SmallRecord): Canvas {
+  return sentCanvasIn(apart || ((spec as WorkflowSpec).celeryCanvas ?? ''));
+}
+
+function recoveredIfLost(state: SmallState, plan: Plan, nowMs: number): StoredWithPlan {
+  const nowTicks = ticksSince(state.stored.head.begunAtMs, nowMs);
+  const recovered = state.isLost ? recoveredRun(plan, state.stored, nowTicks) : undefined;
+  if (recovered === undefined) return { ...state, plan };
+  const { run, sentAgain, runAgain } = recovered;
+  return { ...state, plan, stored: run, lost: { times: 1, sentAgain, runAgain } };
+}

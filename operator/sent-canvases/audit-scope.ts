@@ -1,0 +1,24 @@
+// What the parts that look after a connection's worker-driven runs share, for as long as its engine is open.
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
+import type { OpenConnection } from '../connections/connection-state.ts';
+import type { LiveShelf } from '../objectless/live-shelf.ts';
+import type { ObjectlessOptions } from '../objectless/objectless-options.ts';
+import { queuesOf } from '../observed/routed-queue.ts';
+import type { RunEngine } from '../runs/run-engine.ts';
+import type { ReadingContext } from './recorded-run.ts';
+
+export interface AuditScope extends Pick<ObjectlessOptions, 'reflectors' | 'history' | 'config' | 'log' | 'timers'> {
+  readonly connection: OpenConnection;
+  readonly engine: RunEngine;
+  readonly store: ObjectlessStore;
+  readonly shelf: LiveShelf;
+}
+
+export function readingContextOf({ connection: { ref, broker }, reflectors }: AuditScope): ReadingContext {
+  return { ref, queues: queuesOf(reflectors, ref), servesHighestFirst: broker.traits.servesHighestFirst };
+}
+
+export function canvasQueuesOf({ connection, reflectors }: AuditScope): readonly TaskQueue[] {
+  return queuesOf(reflectors, connection.ref).filter(({ spec }) => spec.canvases !== undefined);
+}

@@ -1,0 +1,130 @@
+// Keeps the rules by which clients send small canvases straight to their workers (`core/sent-canvases/direct-rule.ts`).
+import { errorText } from '#core/base/error-text.ts';
+import type { DeclaredOptions } from '#core/from-celery/declared-options.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import { keyOf } from '#io/kube/object.ts';
+import type { RecordStore, StoredRule } from '#io/sent-canvases/record-store.ts';
+import type { CanvasPorts } from '../controllers/canvas/canvas-ports.ts';
+import { CeleryQueues } from '../controllers/canvas/celery-queues.ts';
+import type { ControllerDeps } from '../controllers/controller-deps.ts';
+import { tagOf } from '../objectless/objectless-uid.ts';
+import { poolAppsOn } from '../observed/pool-apps.ts';
+import { queuesOf, routedQueueOf, wireNameOf } from '../observed/routed-queue.ts';
+import { allowsWorkerDriver, drivenQueuesOf } from './driven-queues.ts';
+
+/** A rule is stored again after this time, in case Redis has lost it. The workers are then asked about their tasks again. */
+const RULE_REFRESH_MS = 30_000;
+/** A queue is reconciled for each batch of canvases, and its rule is compared at most this often. */
+const MIN_INTERVAL_MS = 250;
+
+interface Kept {
+  queue: TaskQueue;
+  store: RecordStore;
+  /** What was stored last, and when. Empty for no rule. */
+  text: string | undefined;
+  storedAtMs: number;
+  /** The latest wish that is not carried out yet. */
+  next: { readonly ports: CanvasPorts | undefined } | undefined;
+  isBusy: boolean;
+  cancelTimer: () => void;
+}
+
+export class DirectRules {
+  readonly #deps: ControllerDeps;
+  readonly #wake: (key: string) => void;
+  readonly #kept = new Map<string, Kept>();
+
+  /** `wake` has the TaskQueue of this key reconciled. */
+  constructor(deps: ControllerDeps, wake: (key: string) => void) {
+    this.#deps = deps;
+    this.#wake = wake;
+  }
+
+  /** Makes the stored rule match the queue, in the background. Call it each time that the queue is reconciled. */
+  sync(queue: TaskQueue, ports: CanvasPorts): void {
+    const store = this.#deps.objectless.recordsOf(ports.connection.ref);
+    if (store === undefined) return;
+    const fresh = { text: undefined, storedAtMs: 0, next: undefined, isBusy: false, cancelTimer: () => undefined };
+    const kept = this.#kept.get(keyOf(queue)) ?? { ...fresh, queue, store };
+    if (kept.store !== store || wireNameOf(kept.queue) !== wireNameOf(queue)) kept.text = undefined;
+    Object.assign(kept, { queue, store, next: { ports } });
+    this.#kept.set(keyOf(queue), kept);
+    if (!kept.isBusy) void this.#work(kept);
+  }
+
+  /** Deletes the rule of a queue that takes no canvases any more. */
+  remove(key: string): void {
+    const kept = this.#kept.get(key);
+    if (kept === undefined) return;
+    kept.next = { ports: undefined };
+    if (!kept.isBusy) void this.#work(kept);
+  }
+
+  close(): void {
+    for (const kept of this.#kept.values()) kept.cancelTimer();
+    this.#kept.clear();
+  }
+
+  async #work(kept: Kept): Promise<void> {
+    const [{ timers, log, term }, key] = [this.#deps, keyOf(kept.queue)];
+    const ports = kept.next?.ports;
+    [kept.next, kept.isBusy] = [undefined, true];
+    kept.cancelTimer();
+    const isStored = await this.#store(kept, ports).then(
+      () => true,
+      (error: unknown) => {
+        log.debug({ taskQueue: key, error: errorText(error) }, 'could not store the rule for direct sending');
+        return false;
+      },
+    );
+    if (term.aborted) return;
+    kept.cancelTimer = timers.after(MIN_INTERVAL_MS, () => {
+      kept.isBusy = false;
+      if (kept.next !== undefined) void this.#work(kept);
+      else if (ports === undefined) this.#kept.delete(key);
+      else if (!isStored) this.#wake(key);
+      else if (kept.text !== '') kept.cancelTimer = timers.after(RULE_REFRESH_MS, () => this.#wake(key));
+    });
+  }
+
+  async #store(kept: Kept, ports: CanvasPorts | undefined): Promise<void> {
+    const { queue, store } = kept;
+    const isDirect = allowsWorkerDriver(queue) && queue.spec.canvases?.workflowAfter !== undefined;
+    const rule =
+      ports !== undefined && isDirect && queue.spec.paused !== true ? await this.#ruleOf(queue, ports) : undefined;
+    const [text, nowMs] = [rule === undefined ? '' : JSON.stringify(rule), this.#deps.timers.nowMs()];
+    if (text === kept.text && (text === '' || nowMs - kept.storedAtMs < RULE_REFRESH_MS)) return;
+    kept.text = undefined;
+    await store.setRule({ name: queue.metadata.name, queueName: wireNameOf(queue) }, rule);
+    [kept.text, kept.storedAtMs] = [text, nowMs];
+  }
+
+  /** Undefined if workers continue canvases in none of the queues. */
+  async #ruleOf(queue: TaskQueue, ports: CanvasPorts): Promise<StoredRule | undefined> {
+    const [{ reflectors }, { ref }] = [this.#deps, ports.connection];
+    const queues = queuesOf(reflectors, ref);
+    const driven = drivenQueuesOf(queues, reflectors.workerPools.group(ref.namespace));
+    // A Python client cannot check the list of tasks that a queue takes.
+    const open = queues.flatMap((each) => {
+      const found = each.spec.tasks === undefined ? driven.get(each.metadata.name) : undefined;
+      return found === undefined ? [] : [[wireNameOf(each), found] as const];
+    });
+    if (open.length === 0) return undefined;
+    const taskQueues = reflectors.taskQueues.group(ref.namespace).map(routedQueueOf);
+    return {
+      rule: { version: 1, taskQueue: queue.metadata.name, uidTag: tagOf(ref), queues: Object.fromEntries(open) },
+      routes: { connection: ref.name, taskQueues, declared: await this.#declared(queues, ports) },
+    };
+  }
+
+  /** Leaves out the tasks whose app has changed and not answered yet. */
+  async #declared(queues: readonly TaskQueue[], { canvases, connection }: CanvasPorts): Promise<DeclaredOptions> {
+    const apps = poolAppsOn(connection.ref, this.#deps.reflectors);
+    const answer = await canvases.declaredTasks(RULE_REFRESH_MS, apps).catch(() => undefined);
+    const celeryQueues = new CeleryQueues(queues);
+    const known = Object.entries(answer?.options ?? {}).filter(
+      ([task]) => answer?.unanswered?.certain.has(task) ?? true,
+    );
+    return Object.fromEntries(known.map(([task, options]) => [task, celeryQueues.optionsOf(task, options)]));
+  }
+}

@@ -1,0 +1,39 @@
+// Finds the queues whose workers may continue canvases by themselves.
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { WorkerPool } from '#core/resources/worker-pool.ts';
+import type { DrivenQueue } from '#core/sent-canvases/direct-rule.ts';
+import { queuesWithOwnResults } from '../observed/own-results.ts';
+import { isLive } from '../observed/routed-queue.ts';
+
+/** By the names of these TaskQueues. `pools` are all those of their namespace. */
+export function drivenQueuesOf(
+  queues: readonly TaskQueue[],
+  pools: readonly WorkerPool[],
+): ReadonlyMap<string, DrivenQueue> {
+  const served = new Set(pools.flatMap(({ spec }) => spec.queues));
+  const needEngine = new Set(pools.filter(needsEngine).flatMap(({ spec }) => spec.queues));
+  const withOwnResults = queuesWithOwnResults(pools);
+  const driven = queues.filter(({ metadata: { name }, spec }) => {
+    const hasEngineOptions = (spec.canvases ?? spec.retry ?? spec.largeValues) !== undefined;
+    return served.has(name) && !needEngine.has(name) && !hasEngineOptions;
+  });
+  return new Map(
+    driven
+      .filter(isLive)
+      .map(({ metadata: { name } }) => [name, withOwnResults.has(name) ? { hasOwnResults: true } : {}]),
+  );
+}
+
+/**
+ * A message that is acknowledged early is lost with its worker, and `startAhead` needs the engine's forecast. The status of
+ * an earlier generation may be about another image.
+ */
+function needsEngine({ metadata, spec, status }: WorkerPool): boolean {
+  const continues = status?.continuesCanvases === true && status.observedGeneration === metadata.generation;
+  return !continues || spec.acks === 'Early' || spec.autoscaling?.startAhead !== undefined;
+}
+
+/** Whether workers may drive the canvases that come in this queue. Only the engine counts the runs that are running. */
+export function allowsWorkerDriver({ spec: { canvases } }: TaskQueue): boolean {
+  return canvases !== undefined && canvases.driver !== 'Operator' && canvases.maxRunning === undefined;
+}

@@ -1,0 +1,139 @@
+// Concludes worker-driven runs whose steps have all succeeded: counts them, records a sample in the history, and deletes
+// the results that Celery would not have kept. The record stays, and readers make the status from it.
+import { parseDurationMs } from '#core/base/duration.ts';
+import { secondsToKeepOwn } from '#core/celery/result-expiry.ts';
+import { statusOf } from '#core/celery/result-meta.ts';
+import { mayShowCost } from '#core/cost/run-cost.ts';
+import { endText } from '#core/from-celery/canvas-state.ts';
+import { canvasDefaults } from '#core/resources/queue-canvases.ts';
+import {
+  encodedIdOf,
+  finalSteps,
+  lastClaimAtMs,
+  RESULT_DEADLINE_MS,
+  surplusResultIds,
+} from '#core/sent-canvases/run-record.ts';
+import type { RunRecord } from '#core/sent-canvases/run-record.ts';
+import { identityOf, viewOf } from '#core/sent-canvases/stored-status.ts';
+import type { ResultWrite } from '#io/results/result-store.ts';
+import { showsResult } from '../controllers/workflow/workflow-settings.ts';
+import type { EndedWorkflow } from '../history/run-history.ts';
+import { Allowance } from '../objectless/allowance.ts';
+import { maxFinishedOf } from '../objectless/object-places.ts';
+import { successOf } from '../runs/run/conclude.ts';
+import { canvasQueuesOf, readingContextOf, type AuditScope } from './audit-scope.ts';
+import { finishedStatus, observeSteps, SHOWN_BYTES, stateOfRecord, translateRecord } from './recorded-run.ts';
+import { reportSteps, traceSteps } from './report-steps.ts';
+import { withStatus } from './take-over.ts';
+
+/** Without PostgreSQL the history keeps only the latest runs, so it gets at most this many successes a second. */
+const HISTORY_PER_SECOND = 100;
+
+export interface Unfinished {
+  /** The last results of these runs are not stored yet. */
+  readonly waiting: readonly RunRecord[];
+  /** The engine has to conclude these, because their result cannot be made here. */
+  readonly forEngine: readonly RunRecord[];
+}
+
+interface Conclusion extends EndedWorkflow {
+  /** The result under the id of the canvas, unless a worker has stored it. */
+  readonly write: ResultWrite | undefined;
+  readonly trace: () => void;
+}
+
+export class RunFinisher {
+  readonly #scope: AuditScope;
+  readonly #historyRate = new Allowance(HISTORY_PER_SECOND, HISTORY_PER_SECOND);
+
+  constructor(scope: AuditScope) {
+    this.#scope = scope;
+  }
+
+  /** Call it now and then also without records, to drop finished ones. Throws what the stores throw. */
+  async finish(complete: readonly RunRecord[], nowMs: number): Promise<Unfinished> {
+    const { store, engine, history } = this.#scope;
+    const { stored = [], waiting = [] } = await this.#byResults(complete, nowMs);
+    const conclusions = await this.#conclude(stored.filter((record) => this.#needsConclusion(record)));
+    const forEngine = stored.filter(({ name, resultBy }) => resultBy === 'Operator' && !conclusions.get(name)?.write);
+    const ready = stored.filter((record) => !forEngine.includes(record));
+    const concluded = ready.flatMap(({ name }) => conclusions.get(name) ?? []);
+    const writes = concluded.flatMap(({ write }) => write ?? []);
+    if (writes.length > 0) await engine.ports.results.store(writes);
+    await history.addAll(concluded, store.namespaceUid);
+    const finished = new Set(await this.#markFinished(ready));
+    const place = readingContextOf(this.#scope);
+    for (const record of ready.filter(({ name }) => finished.has(name))) {
+      reportSteps(record, place, engine.ports);
+      const seconds = (lastClaimAtMs(record) - record.sentAtMs) / 1_000;
+      engine.ports.telemetry?.workflowEnded(place.ref.namespace, 'Succeeded', seconds);
+      conclusions.get(record.name)?.trace();
+    }
+    const frozen = ready.filter(({ name, owner }) => owner === 'Operator' && !finished.has(name));
+    return { waiting, forEngine: [...forEngine, ...frozen] };
+  }
+
+  async #byResults(records: readonly RunRecord[], nowMs: number) {
+    const idsOf = (record: RunRecord): string[] => finalSteps(record).map(({ step }) => encodedIdOf(record.uid, step));
+    const ids = records.flatMap(idsOf);
+    const glances = ids.length === 0 ? [] : await this.#scope.engine.ports.results.glance(ids);
+    const stored = new Set(ids.filter((_, at) => statusOf(glances[at]?.head ?? '') === 'SUCCESS'));
+    return Object.groupBy(records, (record) =>
+      idsOf(record).every((id) => stored.has(id)) || nowMs - lastClaimAtMs(record) > RESULT_DEADLINE_MS
+        ? 'stored'
+        : 'waiting',
+    );
+  }
+
+  #needsConclusion({ resultBy, isOwed }: RunRecord): boolean {
+    const { config, timers } = this.#scope;
+    return (
+      resultBy === 'Operator' || isOwed || config.historyUrl !== undefined || this.#historyRate.take(timers.nowMs())
+    );
+  }
+
+  async #conclude(records: readonly RunRecord[]): Promise<ReadonlyMap<string, Conclusion | undefined>> {
+    const names = records.map(({ name }) => name);
+    const whole = (await this.#scope.store.records.read(names, 'WithMessage')).filter((each) => each !== undefined);
+    const concluding = whole.map(async (record) => [record.name, await this.#conclusionOf(record)] as const);
+    return new Map(await Promise.all(concluding));
+  }
+
+  async #conclusionOf(record: RunRecord): Promise<Conclusion | undefined> {
+    const { engine, config } = this.#scope;
+    const place = readingContextOf(this.#scope);
+    const translated = translateRecord(record, place);
+    if (translated === undefined) return undefined;
+    const { plan } = translated;
+    const nowMs = lastClaimAtMs(record);
+    const seen = await observeSteps(record, { results: engine.ports.results, maxBytes: SHOWN_BYTES });
+    const state = stateOfRecord({ ...record, owner: 'Finished' }, plan, place, { seen, nowMs });
+    const [identity, view] = [identityOf(state.stored), viewOf(state, nowMs)];
+    const found = finishedStatus(record, state, config.showResults && showsResult(translated.workflow));
+    const workflow = withStatus(translated.workflow, { ...found, cost: { settled: !mayShowCost(found) } }, this.#scope);
+    const { status = found } = workflow;
+    const outcome = record.resultBy === 'Operator' ? successOf({ identity, view }, nowMs) : undefined;
+    const text = outcome && endText(record.id, { status, stored: outcome.text });
+    const expiresSeconds = secondsToKeepOwn(text ?? '', plan.resultExpiry);
+    const write = text === undefined ? undefined : { id: record.id, text, isForWorkers: true, expiresSeconds };
+    const trace = (): void =>
+      traceSteps({ record, workflow, state }, engine.ports)?.addRound(identity, 'Succeeded', {
+        startMs: record.sentAtMs,
+        endMs: nowMs,
+      });
+    return { workflow, status, identity, view, write, trace, queueOf: (slot) => state.queues.get(slot) };
+  }
+
+  #markFinished(records: readonly RunRecord[]): Promise<readonly string[]> {
+    const queues = canvasQueuesOf(this.#scope);
+    const ttlOf = ({ taskQueue }: RunRecord): string =>
+      queues.find(({ metadata }) => metadata.name === taskQueue)?.spec.canvases?.ttlAfterFinished ??
+      canvasDefaults.ttlAfterFinished;
+    const runs = records.map((record) => ({
+      name: record.name,
+      ttlMs: Math.max(1, Math.ceil(record.ttlMs ?? parseDurationMs(ttlOf(record)) ?? 0)),
+      surplusIds: surplusResultIds(record),
+    }));
+    return this.#scope.store.records.finish(runs, maxFinishedOf(queues));
+  }
+}

@@ -1,0 +1,141 @@
+// Turns the record of a worker-driven run into the Workflow that it would have, with its plan and its state. The operator
+// calls it for a takeover and for the history, and the data API to show the run.
+import { decodeNote } from '#core/attempts/attempt-note.ts';
+import { defined } from '#core/base/defined.ts';
+import { limits } from '#core/base/limits.ts';
+import type { PayloadLimits } from '#core/base/payload-limits.ts';
+import { recordIdOf } from '#core/base/task-id.ts';
+import type { Plan } from '#core/canvas/plan.ts';
+import { decodeResultMeta } from '#core/celery/result-meta.ts';
+import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { TaskQueue } from '#core/resources/task-queue.ts';
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import {
+  recordedState,
+  type RecordedState,
+  type RecordFacts,
+  type StepObservation,
+} from '#core/sent-canvases/recorded-state.ts';
+import { encodedIdOf, finalSteps, lastClaimAtMs, wireIdOf } from '#core/sent-canvases/run-record.ts';
+import type { RecordedStep, RunRecord } from '#core/sent-canvases/run-record.ts';
+import { statusOfStored, type StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
+import { observeResult } from '#core/workflow/decide/observe-meta.ts';
+import { goesOn } from '#core/workflow/decide/observe-note.ts';
+import type { ResultStore } from '#io/results/result-store.ts';
+import type { ConnectionRef } from '../connections/connection-state.ts';
+import { readCanvas } from '../controllers/canvas/read-canvas.ts';
+import { sentPlanOf } from '../controllers/workflow/workflow-plan.ts';
+import { newRunOf } from '../objectless/new-run.ts';
+import { wireNameOf } from '../observed/routed-queue.ts';
+
+export interface ReadingContext {
+  readonly ref: ConnectionRef;
+  /** The TaskQueues of the connection. */
+  readonly queues: readonly TaskQueue[];
+  readonly servesHighestFirst: boolean;
+}
+
+export interface TranslatedRun {
+  /** Without a status. */
+  readonly workflow: ObjectlessRun;
+  readonly plan: Plan;
+  /** The packed canvas, if it hides arguments. */
+  readonly apart: string | undefined;
+}
+
+/** Needs a record with its message. Undefined if that is no canvas with the recorded steps: any client may have written it. */
+export function translateRecord(record: RunRecord, place: ReadingContext): TranslatedRun | undefined {
+  const { ref, queues, servesHighestFirst } = place;
+  const { uid, name, message, declared = {}, sentAtMs: nowMs, isOwed } = record;
+  const queue = queues.find(({ metadata }) => metadata.name === record.taskQueue) ?? deletedQueue(record, ref);
+  // The canvas has begun, so the `expires` of its message no longer counts.
+  const reading = readCanvas(message, { queue, queues, declared, nowMs: 0, servesHighestFirst });
+  if (reading.is !== 'Workflow' || reading.small === undefined || reading.wanted.metadata.name !== name)
+    return undefined;
+  const { wanted, notes, apart, small } = reading;
+  const run = { wanted, notes, apart, bytes: message.length, isWanted: false, isOwed };
+  const workflow = newRunOf(run, queue.spec, { uid, nowMs });
+  const plan = sentPlanOf(workflow, small.canvas);
+  return record.steps.every(({ step }) => plan.steps[step]?.kind === 'Task') ? { workflow, plan, apart } : undefined;
+}
+
+function deletedQueue({ taskQueue: name }: RunRecord, { namespace, name: connection }: ConnectionRef): TaskQueue {
+  return { metadata: { name, namespace }, spec: { connection } } as TaskQueue;
+}
+
+export interface ResultReading {
+  readonly results: Pick<ResultStore, 'read' | 'glance'>;
+  /** Longer results are not read. */
+  readonly maxBytes: number;
+}
+
+/** Enough for a result that a status shows, and for a failure with its traceback. */
+export const SHOWN_BYTES = limits.shownResultBytes + 64 * 1024;
+
+/** What the results and the notes of a run's steps say. Throws what the result store throws. */
+export async function observeSteps(
+  record: RunRecord,
+  { results, maxBytes }: ResultReading,
+): Promise<StepObservation[]> {
+  const { uid, steps } = record;
+  if (steps.length === 0) return [];
+  // The copies under the encoded ids go when the run has finished. Until then the client may forget its own.
+  const idOf = (each: RecordedStep): string =>
+    record.owner === 'Finished' ? wireIdOf(uid, each) : encodedIdOf(uid, each.step);
+  const noteIdOf = ({ step }: RecordedStep): string => recordIdOf(encodedIdOf(uid, step)) ?? '';
+  const glances = await results.glance(steps.map(idOf));
+  const ids = [
+    ...steps.filter((_, at) => (glances[at]?.bytes ?? Infinity) <= maxBytes).map(idOf),
+    ...steps.map(noteIdOf),
+  ];
+  const texts = await results.read(ids);
+  const textOf = (id: string): string => texts[ids.indexOf(id)] ?? '';
+  return steps.flatMap((each) => {
+    const stored = decodeResultMeta(textOf(idOf(each)));
+    const result = stored.ok
+      ? observeResult(encodedIdOf(uid, each.step), stored.value, { resultBytes: maxBytes })
+      : undefined;
+    const note = decodeNote(textOf(noteIdOf(each)));
+    const seen = result === undefined ? [] : [{ ...defined({ worker: note?.worker }), ...result.observation }];
+    const hasEnded = seen.some((news) => news.seen === 'Succeeded' || news.seen === 'Failed');
+    // A note of an end may be older than the result, and the engine compares the two itself.
+    if (hasEnded || note === undefined || !goesOn(note)) return seen;
+    return [
+      ...seen,
+      {
+        step: each.step,
+        member: 0,
+        attempt: 0,
+        seen: 'Started' as const,
+        worker: note.worker,
+        beganAtMs: note.beganAtMs,
+      },
+    ];
+  });
+}
+
+export interface StateFacts extends Pick<RecordFacts, 'openChords'> {
+  readonly seen: readonly StepObservation[];
+  readonly nowMs: number;
+  readonly payloadLimits?: PayloadLimits;
+}
+
+export function stateOfRecord(
+  record: RunRecord,
+  plan: Plan,
+  { queues }: ReadingContext,
+  facts: StateFacts,
+): StoredWithPlan & RecordedState {
+  const nameOf = (queue: string): string => queues.find((each) => wireNameOf(each) === queue)?.metadata.name ?? queue;
+  const names = new Map(record.steps.map(({ step, queue }) => [step, nameOf(queue)]));
+  return { ...recordedState({ record, plan, ...facts }), plan, queues: names };
+}
+
+/** The status of a run that has succeeded. Its result is where its client reads it, because it has no further copy. */
+export function finishedStatus(record: RunRecord, state: StoredWithPlan, showResult: boolean): WorkflowStatus {
+  const options = { nowMs: lastClaimAtMs(record), showResult, isConcluded: true };
+  const { resultTaskId: _, ...status } = statusOfStored(state, options);
+  if (record.resultBy !== undefined) return { ...status, resultTaskId: record.id };
+  const [last, ...others] = finalSteps({ steps: record.steps.filter(({ isCallback }) => isCallback !== true) });
+  return last === undefined || others.length > 0 ? status : { ...status, resultTaskId: wireIdOf(record.uid, last) };
+}

@@ -1,0 +1,211 @@
+// Looks at the steps in flight of worker-driven runs that have lasted for a while. It finds the runs that have stalled, adds
+// up how long each has worked, and tells clients the progress.
+import { decodeNote } from '#core/attempts/attempt-note.ts';
+import { parseDurationMs } from '#core/base/duration.ts';
+import { errorText } from '#core/base/error-text.ts';
+import { recordIdOf, run48Of } from '#core/base/task-id.ts';
+import { mayHaveEnded } from '#core/celery/result-meta.ts';
+import { progressOfTasks } from '#core/from-celery/canvas-state.ts';
+import { judgeStep, type StepEvidence } from '#core/sent-canvases/audit-verdict.ts';
+import { encodedIdOf, hasSucceeded, isSent, stepsInFlight, wireIdOf } from '#core/sent-canvases/run-record.ts';
+import { RESULT_DEADLINE_MS, type RecordedStep, type RunRecord } from '#core/sent-canvases/run-record.ts';
+import type { ResultWrite } from '#io/results/result-store.ts';
+import type { AuditScope } from './audit-scope.ts';
+
+/** A step counts as stalled when it still has no message or no claim after this long. */
+const STALLED_AFTER_MS = 2_000;
+/** A search reads a whole queue. The next one waits for at least this long, and for many times as long as the last took. */
+const SEARCH_INTERVAL_MS = 3_000;
+const SEARCH_PAUSE_FACTOR = 30;
+const MAX_SEARCH_INTERVAL_MS = 30_000;
+/** The runs that were visited longest ago are forgotten beyond this number. */
+const MAX_WATCHED = 10_000;
+
+/** What is remembered of a run between two visits. A new leader begins without it. */
+export interface Watch {
+  readonly name: string;
+  readonly taskQueue: string;
+  readonly sentAtMs: number;
+  /** The number of claims at the last visit. Any new claim ends a suspicion. */
+  claims: number;
+  suspectSinceMs: number | undefined;
+  /** For how long a task of it was known to run, and up to when that is counted. */
+  workedMs: number;
+  workedUntilMs: number;
+}
+
+export class RunInspector {
+  readonly #scope: AuditScope;
+  /** By the 48 bits of the run, in the order of their last visits. */
+  readonly #watched = new Map<string, Watch>();
+  /** The ids of silent steps by queue, each with its run and the claims that this had. */
+  #silent = new Map<string, Map<string, readonly [Watch, number]>>();
+  #searchAtMs = 0;
+  /** The runs to read again, because a step of theirs is suspect. */
+  readonly suspects = new Set<Watch>();
+  /** The runs whose messages two searches have missed. */
+  readonly #lost = new WeakSet<Watch>();
+  /** The runs whose tasks have run for `workflowAfter`. Whoever gives one its Workflow removes it here. */
+  readonly longRuns = new Set<Watch>();
+
+  constructor(scope: AuditScope) {
+    this.#scope = scope;
+  }
+
+  watchOf(run48: string): Watch | undefined {
+    return this.#watched.get(run48);
+  }
+
+  forget({ uid }: Pick<RunRecord, 'uid'>): void {
+    const watch = this.#watched.get(run48Of(uid));
+    if (watch !== undefined) this.longRuns.delete(watch);
+    this.#watched.delete(run48Of(uid));
+  }
+
+  /** Returns the runs that have stalled. Throws what the result store throws. */
+  async inspect(records: readonly RunRecord[], nowMs: number): Promise<readonly RunRecord[]> {
+    if (records.length === 0) return [];
+    const evidence = await this.#read(records, nowMs);
+    const progress: ResultWrite[] = [];
+    const stalled = records.filter((record) => {
+      const known = this.watchOf(run48Of(record.uid));
+      if (record.resultBy !== undefined && known?.claims !== record.claims.size) progress.push(progressOf(record));
+      const watch = this.#visit(record);
+      return stepsInFlight(record)
+        .map((step) => this.#hasStalled({ record, step, watch }, evidence(record, step), nowMs))
+        .includes(true);
+    });
+    if (progress.length > 0) await this.#scope.engine.ports.results.store(progress);
+    return stalled;
+  }
+
+  /** Searches the queues for the messages of silent steps, if that is due. Never rejects. */
+  async search(): Promise<void> {
+    const { timers } = this.#scope;
+    const [beganMs, silent] = [timers.nowMs(), this.#silent];
+    if (beganMs < this.#searchAtMs || silent.size === 0) return;
+    this.#searchAtMs = Infinity;
+    this.#silent = new Map();
+    const isMissing = new Map<Watch, boolean>();
+    for (const [queue, steps] of silent) {
+      const found = await this.#find(queue, new Set(steps.keys()));
+      for (const [id, [watch, claims]] of steps)
+        if (claims === watch.claims) isMissing.set(watch, isMissing.get(watch) === true || !found.has(id));
+    }
+    for (const [watch, missing] of isMissing) {
+      if (!missing) watch.suspectSinceMs = undefined;
+      else if (this.#suspect(watch, beganMs)) this.#lost.add(watch);
+    }
+    const tookMs = timers.nowMs() - beganMs;
+    this.#searchAtMs =
+      timers.nowMs() + Math.min(Math.max(SEARCH_INTERVAL_MS, tookMs * SEARCH_PAUSE_FACTOR), MAX_SEARCH_INTERVAL_MS);
+  }
+
+  /** A queue that cannot be searched is taken to have them all. */
+  #find(queue: string, ids: ReadonlySet<string>): Promise<ReadonlySet<string>> {
+    const { connection, log } = this.#scope;
+    return connection.broker.find(queue, ids).catch((error: unknown) => {
+      log.debug({ queue, error: errorText(error) }, 'could not search a queue for the steps of worker-driven runs');
+      return ids;
+    });
+  }
+
+  /** Returns whether the run has been suspect for long enough. */
+  #suspect(watch: Watch, nowMs: number): boolean {
+    watch.suspectSinceMs ??= nowMs;
+    this.suspects.add(watch);
+    return nowMs - watch.suspectSinceMs >= STALLED_AFTER_MS;
+  }
+
+  #visit({ uid, name, taskQueue, sentAtMs, claims }: RunRecord): Watch {
+    const run48 = run48Of(uid);
+    const fresh = { name, taskQueue, sentAtMs, claims: 0, suspectSinceMs: undefined, workedMs: 0, workedUntilMs: 0 };
+    const watch = this.#watched.get(run48) ?? fresh;
+    if (watch.claims !== claims.size) {
+      [watch.claims, watch.suspectSinceMs] = [claims.size, undefined];
+      this.#lost.delete(watch);
+    }
+    this.#watched.delete(run48);
+    this.#watched.set(run48, watch);
+    for (const [oldest, each] of this.#watched) {
+      if (this.#watched.size <= MAX_WATCHED) break;
+      this.#watched.delete(oldest);
+      this.longRuns.delete(each);
+    }
+    return watch;
+  }
+
+  #hasStalled(at: { record: RunRecord; step: RecordedStep; watch: Watch }, evidence: StepEvidence, nowMs: number) {
+    const { record, step, watch } = at;
+    switch (judgeStep(record, step, evidence, nowMs)) {
+      case 'Overdue':
+        return true;
+      case 'Sending':
+        return false;
+      case 'Unclaimed':
+        return this.#suspect(watch, this.#scope.timers.nowMs());
+      case 'Running':
+        this.#countWork(record, watch, [evidence.note?.beganAtMs ?? nowMs, nowMs]);
+        return false;
+      case 'Silent': {
+        const steps = this.#silent.get(step.queue) ?? new Map<string, readonly [Watch, number]>();
+        if (steps.size < MAX_WATCHED) steps.set(wireIdOf(record.uid, step), [watch, watch.claims]);
+        this.#silent.set(step.queue, steps);
+        return this.#lost.delete(watch);
+      }
+    }
+  }
+
+  /** Tasks that run side by side count once. */
+  #countWork(record: RunRecord, watch: Watch, [fromMs, untilMs]: readonly [number, number]): void {
+    watch.workedMs += Math.max(0, untilMs - Math.max(watch.workedUntilMs, fromMs));
+    watch.workedUntilMs = untilMs;
+    if (!record.isOwed && watch.workedMs >= this.#workflowAfterMs(record)) this.longRuns.add(watch);
+  }
+
+  #workflowAfterMs({ taskQueue }: RunRecord): number {
+    const { reflectors, connection } = this.#scope;
+    const { workflowAfter = '0s' } =
+      reflectors.taskQueues.get(`${connection.ref.namespace}/${taskQueue}`)?.spec.canvases ?? {};
+    return parseDurationMs(workflowAfter) ?? 0;
+  }
+
+  async #read(
+    records: readonly RunRecord[],
+    nowMs: number,
+  ): Promise<(record: RunRecord, step: RecordedStep) => StepEvidence> {
+    const { results } = this.#scope.engine.ports;
+    const recentNeeds = ({ uid, claims }: RunRecord, { needs }: RecordedStep): readonly string[] =>
+      needs.flatMap((step) =>
+        nowMs - (claims.get(step)?.atMs ?? 0) < RESULT_DEADLINE_MS ? encodedIdOf(uid, step) : [],
+      );
+    const ids = records.flatMap((record) => stepsInFlight(record).map(({ step }) => encodedIdOf(record.uid, step)));
+    const needed = records.flatMap((record) => stepsInFlight(record).flatMap((step) => recentNeeds(record, step)));
+    const all = [...ids, ...new Set(needed)];
+    const [glances, notes] = await Promise.all([
+      results.glance(all),
+      results.read(ids.map((id) => recordIdOf(id) ?? id)),
+    ]);
+    const ended = new Set<string>(all.filter((_, at) => glances[at] !== undefined && mayHaveEnded(glances[at].head)));
+    const noteOf = new Map(ids.map((id, at) => [id, notes[at]]));
+    return (record, step) => {
+      const id = encodedIdOf(record.uid, step.step);
+      const isBeingSent = recentNeeds(record, step).some((each) => !ended.has(each));
+      return { note: decodeNote(noteOf.get(id)), hasEnded: ended.has(id), isBeingSent };
+    };
+  }
+}
+
+/** It gives way to any end, which a worker may have stored since the record was read. */
+function progressOf(record: RunRecord): ResultWrite {
+  const { id, uid } = record;
+  const members = record.steps.filter(({ isCallback }) => isCallback !== true);
+  const done = members.filter(({ step }) => hasSucceeded(record, step)).length;
+  const taskIds = members.filter((each) => isSent(record, each)).map((each) => wireIdOf(uid, each));
+  return {
+    id,
+    text: progressOfTasks(id, { done, total: members.length }, taskIds),
+    isForWorkers: true,
+    keepsEndsFrom: 0,
+  };
+}

@@ -1,0 +1,157 @@
+// Hands a worker-driven run to the engine, for good. First the record refuses further claims, then the run store gets the
+// run, and then one write replaces the record by a usual run without an object. Each step may be repeated after a crash.
+import { stringifyJson, parseJson } from '#core/base/json-text.ts';
+import type { Plan } from '#core/canvas/plan.ts';
+import { statusOf } from '#core/celery/result-meta.ts';
+import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
+import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { failedChordsOf, type FailedChord } from '#core/sent-canvases/recorded-state.ts';
+import { encodedIdOf, isComplete, isSent, lastClaimAtMs, RESULT_DEADLINE_MS } from '#core/sent-canvases/run-record.ts';
+import type { RecordedStep, RunRecord } from '#core/sent-canvases/run-record.ts';
+import { statusOfStored, type StoredWithPlan } from '#core/sent-canvases/stored-status.ts';
+import type { Observation } from '#core/workflow/decide/observation.ts';
+import { encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
+import { digestOf } from '../controllers/workflow/workflow-plan.ts';
+import { isLive, showsResult } from '../controllers/workflow/workflow-settings.ts';
+import { withSpec, withWanted } from '../objectless/changed-run.ts';
+import type { Adoption } from '../runs/run-engine.ts';
+import { readingContextOf, type AuditScope } from './audit-scope.ts';
+import { finishedStatus, observeSteps, stateOfRecord, translateRecord, type TranslatedRun } from './recorded-run.ts';
+import { reportSteps, traceSteps } from './report-steps.ts';
+
+/** What is changed about a run on its way, such as a cancel. The engine then sends nothing that the change would prevent. */
+export type RunChange = (run: ObjectlessRun) => ObjectlessRun;
+
+export const cancel: RunChange = (run) => (isLive(run) ? withSpec(run, { cancel: true }) : run);
+export const promote: RunChange = (run) => withWanted(run, true);
+
+/** A worker stores its result within this time after its claim, unless it has died or waits for a server. */
+const RESULT_WAIT_MS = 2_000;
+const RESULT_POLL_MS = 20;
+
+/** The spec of a run depends on the TaskQueues and on chance, and all tries must store the digest of the same one. */
+interface Pin {
+  readonly spec: ObjectlessRun['spec'];
+  readonly apart?: string | undefined;
+}
+
+/** Resolves to false if the connection has no record of this name. Throws what the stores throw. */
+export async function takeOver(name: string, scope: AuditScope, change: RunChange = (run) => run): Promise<boolean> {
+  const { records } = scope.store;
+  const [read] = await records.read([name], 'WithMessage');
+  if (read === undefined) return false;
+  const translated = translateRecord(read, readingContextOf(scope));
+  if (translated === undefined) {
+    const fields = { ...scope.connection.ref, workflow: name };
+    scope.log.warn(fields, 'deleted the record of a canvas that cannot be read; its tasks go on as in Celery');
+    await records.remove(name);
+    return true;
+  }
+  const { workflow, plan, apart } = translated;
+  const frozen = await records.freeze(name, stringifyJson({ spec: workflow.spec, apart }));
+  if (frozen?.record.uid !== read.uid) return true;
+  const pin = parseJson(frozen.pin) as Pin;
+  await adopt(frozen.record, { workflow: { ...workflow, spec: pin.spec }, plan, apart: pin.apart }, scope, change);
+  return true;
+}
+
+async function adopt(
+  record: RunRecord,
+  { workflow, plan, apart }: TranslatedRun,
+  scope: AuditScope,
+  change: RunChange,
+) {
+  const { engine, shelf } = scope;
+  const seen = await observeClaimed(record, scope);
+  const openChords = await openChordsOf(record, plan, scope);
+  const [place, nowMs] = [readingContextOf(scope), engine.storeNowMs()];
+  const state = stateOfRecord(record, plan, place, {
+    seen,
+    openChords,
+    nowMs,
+    payloadLimits: engine.ports.payloadLimits,
+  });
+  const isFinished = record.owner === 'Finished' || hasOutlivedResults(record, seen, nowMs);
+  if (!isFinished) await forgetUnsent(record, seen, scope);
+  const stored = await (isFinished ? storeFinished(workflow, record, state, scope) : storeLive(workflow, state, scope));
+  const run = change(record.isCancelled ? cancel(stored) : stored);
+  const isAdopted = await shelf.change(record.name, (live) => (live ? undefined : { is: 'Adopt', run, apart }));
+  if (!isAdopted || isFinished) return;
+  reportSteps(record, place, engine.ports);
+  traceSteps({ record, workflow, state }, engine.ports);
+}
+
+/** Whether a run has succeeded so long ago that its results may have expired, and the engine has none to join. */
+function hasOutlivedResults(record: RunRecord, seen: readonly Observation[], nowMs: number): boolean {
+  const isStored = ({ step }: RecordedStep): boolean =>
+    seen.some((each) => each.step === step && each.seen === 'Succeeded');
+  const canJoin = record.resultBy === 'Operator' && record.steps.every(isStored);
+  return isComplete(record) && nowMs - lastClaimAtMs(record) > RESULT_DEADLINE_MS && !canJoin;
+}
+
+/** Waits briefly for the results of claimed steps, because a retry needs their values and the errbacks their failures. */
+async function observeClaimed(record: RunRecord, { engine, timers }: AuditScope): Promise<readonly Observation[]> {
+  const { results, payloadLimits } = engine.ports;
+  for (;;) {
+    const seen = await observeSteps(record, { results, maxBytes: payloadLimits.listBytes });
+    const ended = new Set(
+      seen.flatMap((each) => (each.seen === 'Succeeded' || each.seen === 'Failed' ? each.step : [])),
+    );
+    const isAwaited = [...record.claims].some(
+      ([step, { outcome, atMs }]) =>
+        outcome !== 'Stopped' && !ended.has(step) && engine.storeNowMs() - atMs < RESULT_WAIT_MS,
+    );
+    if (!isAwaited || record.owner === 'Finished') return seen;
+    await new Promise<void>((resolve) => void timers.after(RESULT_POLL_MS, resolve));
+  }
+}
+
+/** Waits briefly until workers have failed the bodies of failed chords. Returns the chords whose errbacks the engine has to call. */
+async function openChordsOf(record: RunRecord, plan: Plan, { engine, timers }: AuditScope) {
+  let open: readonly FailedChord[] = failedChordsOf(record, plan);
+  while (open.length > 0) {
+    const glances = await engine.ports.results.glance(open.map(({ bodyId }) => bodyId));
+    open = open.filter((_, at) => statusOf(glances[at]?.head ?? '') !== 'FAILURE');
+    if (open.length === 0 || engine.storeNowMs() - lastClaimAtMs(record) >= RESULT_WAIT_MS) break;
+    await new Promise<void>((resolve) => void timers.after(RESULT_POLL_MS, resolve));
+  }
+  return open;
+}
+
+/** Celery copies a failure to the later ids of its chain. The engine would take that for the outcome of a step that it sends. */
+async function forgetUnsent(record: RunRecord, seen: readonly Observation[], { engine }: AuditScope): Promise<void> {
+  const failed = new Set(seen.flatMap((each) => (each.seen === 'Failed' ? each.step : [])));
+  const stale = record.steps.filter((each) => failed.has(each.step) && !isSent(record, each));
+  if (stale.length > 0) await engine.ports.results.forget(stale.map(({ step }) => encodedIdOf(record.uid, step)));
+}
+
+/** Gives the run store a live run, and returns its Workflow with the status from which the engine continues. */
+export async function storeLive(
+  workflow: ObjectlessRun,
+  state: StoredWithPlan & Pick<Adoption, 'sentTimes'>,
+  scope: AuditScope,
+): Promise<ObjectlessRun> {
+  const { engine, config } = scope;
+  const stored = { ...state.stored, head: { ...state.stored.head, digest: digestOf(workflow) } };
+  await engine.adopt(stored, { sentTimes: state.sentTimes ?? [] });
+  const showResult = config.showResults && showsResult(workflow);
+  const status = statusOfStored({ ...state, stored }, { nowMs: engine.storeNowMs(), showResult });
+  const checkpoint = encodeCheckpoint({ ...stored.head, slots: stored.slots, maps: stored.maps });
+  return withStatus(workflow, { ...status, ...(checkpoint === undefined ? {} : { checkpoint }) }, scope);
+}
+
+/** The engine never drives such a run again: its values may be gone, and it would repeat their tasks. */
+async function storeFinished(workflow: ObjectlessRun, record: RunRecord, state: StoredWithPlan, scope: AuditScope) {
+  const stored = { ...state.stored, head: { ...state.stored.head, digest: digestOf(workflow) } };
+  await scope.engine.adopt(stored, { hasEnded: true });
+  const status = finishedStatus(record, state, scope.config.showResults && showsResult(workflow));
+  const run = withStatus(workflow, { ...status, cost: { settled: true } }, scope);
+  const lacksResult = record.owner !== 'Finished' && record.resultBy === 'Operator';
+  return lacksResult ? run : { ...run, objectless: { ...run.objectless, toldRev: status.rev } };
+}
+
+export function withStatus(workflow: ObjectlessRun, status: WorkflowStatus, { connection }: AuditScope): ObjectlessRun {
+  const home = { connection: connection.ref.name, runId: connection.resultsRunId };
+  const metadata = { ...workflow.metadata, resourceVersion: String((status.rev ?? 0) + 2) };
+  return { ...workflow, metadata, status: { ...status, home } };
+}

@@ -1,0 +1,76 @@
+"""Reads the rule by which a client may send canvases straight to their tasks (`core/sent-canvases/direct-rule.ts`)."""
+
+from __future__ import annotations
+
+import json
+import re
+from typing import Any, Mapping, NamedTuple
+from urllib.parse import quote
+
+from celery import Celery
+from kombu import Connection
+
+from . import shared_with_operator as shared
+from .canvas_queue import takes_canvases
+from .redis_lists import RedisLists
+
+
+class DirectRule(NamedTuple):
+    task_queue: str
+    prefix: str
+    index_prefix: str
+    uid_tag: str
+    # The queues whose workers continue canvases, by their names in the broker.
+    queues: Mapping[str, Mapping[str, Any]]
+    # A client of the Redis in which the app expects the results. The script refuses records for another one.
+    results: Any
+    # The lists of the broker, if that is the same Redis with the same account.
+    lists: RedisLists | None
+
+
+def read_rule(app: Celery, connection: Connection, queue: str) -> DirectRule | None:
+    """None if the queue has no rule. Raises whatever Redis raises."""
+    kind = connection.transport.driver_type
+    results = app.backend.client if has_redis_backend(app) else None
+    if kind == 'redis':
+        from redis import Redis
+
+        channel = connection.default_channel
+        # kombu's own client would put its prefix in front of the first argument of a script.
+        store, prefix = Redis(connection_pool=channel.pool), getattr(channel, 'global_keyprefix', '')
+    elif kind == 'amqp' and results:
+        results_prefix = (app.conf.result_backend_transport_options or {}).get('global_keyprefix') or ''
+        store, prefix = results, books_prefix(results_prefix, connection.virtual_host or '/')
+    else:
+        return None
+    text = store.hget(prefix + shared.DIRECT_RULE_KEY + queue, 'rule')
+    # An older operator knows no rule, and so leaves it in place when the queue stops taking canvases.
+    if not text or not takes_canvases(store.hget(prefix + shared.QUEUE_RULES_KEY, queue)):
+        return None
+    rule = json.loads(text)
+    if rule['version'] != 1:
+        return None
+    fields = (rule[name] for name in ('taskQueue', 'prefix', 'indexPrefix', 'uidTag', 'queues'))
+    is_one_redis = kind == 'redis' and _account_of(results or store) == _account_of(store)
+    lists = RedisLists(connection.transport_options) if is_one_redis else None
+    return DirectRule._make([*fields, results or store, lists])
+
+
+def _account_of(client: Any) -> object:
+    pool = client.connection_pool
+    options = pool.connection_kwargs
+    # Behind Sentinels, two masters of one name cannot be told apart.
+    if not options.get('host'):
+        return pool
+    return options['host'], int(options.get('port') or 6379), int(options.get('db') or 0), options.get('username')
+
+
+def has_redis_backend(app: Celery) -> bool:
+    """Importing the class would need redis-py, which an app on RabbitMQ may lack."""
+    return any(each.__module__ == 'celery.backends.redis' for each in type(app.backend).__mro__)
+
+
+def books_prefix(results_prefix: str, vhost: str) -> str:
+    """What the keys of a broker on RabbitMQ begin with (`booksPrefix` in `core/connection/amqp-broker.ts`)."""
+    escaped = re.sub(r'[%\s*?\[\]\\^\x00-\x1f\x7f-\x9f]', lambda found: quote(found[0], safe=''), vhost)
+    return results_prefix + shared.RABBITMQ_BOOKS_PREFIX.format(vhost=escaped)

@@ -1,0 +1,173 @@
+"""Made by npm run generate from scripts/generated/package-values.ts; do not edit."""
+
+QUEUE_RULES_KEY = "arp:traffic"
+DIRECT_RULE_KEY = "arp:traffic:direct:"
+RABBITMQ_BOOKS_PREFIX = "arp:amqp:{vhost}:"
+RESULT_KEY = "celery-task-meta-"
+RULE_CACHE_MS = 5000
+KEY_HEADER = "arpeggio_key"
+STEP_ID_HEADER = "arpeggio_step_id"
+CANVAS_HEADER = "arpeggio_canvas"
+IGNORED_RESULTS_HEADER = "arpeggio_ignored_results"
+RESERVED_HEADERS = ["lang","task","id","eta","expires","retries","timelimit","root_id","parent_id","argsrepr","kwargsrepr","origin","ignore_result","replaced_task_nesting","compression","redelivered","CC","BCC","__proto__"]
+PREPARED_OPTION = "arpeggio_prepared"
+MAX_ELEMENTS = 32
+MAX_CANVAS_BYTES = 16384
+MAX_GROUP_SIZE = 20
+ADD_RECORDS_LUA = r"""
+local function run48Of(uid) return string.sub(uid, 1, 8) .. string.sub(uid, 10, 13) end
+local function recordKey(prefix, run48) return prefix .. 'arp:canvas:' .. run48 end
+local function nowMs()
+  local time = redis.call('TIME')
+  return time[1] .. string.format('%03d', time[2] / 1000)
+end
+local function renew(key)
+  local seconds = redis.call('TTL', key)
+  if seconds ~= -2 and seconds < 604800 / 2 then redis.call('EXPIRE', key, 604800) end
+end
+local prefix, index, ruleOf, results = unpack(ARGV, 1, 4)
+local verdicts, entries, bytes, total = {}, {}, 0, 0
+local isOpen = ruleOf == '' or redis.call('SISMEMBER', index .. 'direct', ruleOf) == 1
+local free = 234881024 - tonumber(redis.call('HGET', index .. 'counts', 'bytes') or 0)
+local now = nowMs()
+local function deleteEndedResults(ids)
+  for _, id in ipairs(cjson.decode(ids)) do
+    local status = string.match(redis.call('GETRANGE', results .. id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+    if status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED' then redis.call('DEL', results .. id) end
+  end
+end
+local function add(name, uid, steps, meta, message, owed, backlog, reusedIds)
+  local run48 = run48Of(uid)
+  local known = redis.call('HGET', index .. 'records', name)
+  if known then return known == run48 and 'Added' or 'Taken' end
+  if redis.call('HEXISTS', index .. 'heads', name) == 1 or redis.call('ZSCORE', index .. 'taken', name) then return 'Taken' end
+  if not isOpen or bytes + #message > free then return 'Refused' end
+  local key = recordKey(prefix, run48)
+  if redis.call('EXISTS', key) == 1 then return 'Refused' end
+  redis.call('HSET', key, 'index', index, 'name', name, 'at', now, 'total', steps, 'meta', meta, 'message', message)
+  redis.call('EXPIRE', key, 604800)
+  redis.call('HSET', index .. 'records', name, run48)
+  if owed ~= '' then
+    redis.call('HSET', key, 'owed', owed)
+    redis.call('ZADD', index .. 'owed:' .. owed, now, name)
+    redis.call('EXPIRE', index .. 'owed:' .. owed, 604800)
+  end
+  if backlog ~= '' then
+    redis.call('HSET', key, 'backlog', backlog)
+    redis.call('ZADD', index .. 'backlog', 0, backlog)
+  end
+  if reusedIds ~= '' then deleteEndedResults(reusedIds) end
+  entries[#entries + 1], entries[#entries + 2] = now, name
+  bytes, total = bytes + #message, total + steps
+  return 'Added'
+end
+for at = 5, #ARGV, 8 do verdicts[#verdicts + 1] = add(unpack(ARGV, at, at + 7)) end
+if #entries > 0 then
+  redis.call('ZADD', index .. 'driven', unpack(entries))
+  redis.call('HINCRBY', index .. 'counts', 'bytes', bytes)
+  if redis.call('HINCRBY', index .. 'counts', 'total', total) == total then
+    for _, name in ipairs({'records', 'driven', 'counts', 'backlog'}) do renew(index .. name) end
+  end
+end
+return verdicts
+"""
+REMOVE_RECORDS_LUA = r"""
+local function run48Of(uid) return string.sub(uid, 1, 8) .. string.sub(uid, 10, 13) end
+local function recordKey(prefix, run48) return prefix .. 'arp:canvas:' .. run48 end
+local function nowMs()
+  local time = redis.call('TIME')
+  return time[1] .. string.format('%03d', time[2] / 1000)
+end
+local function renew(key)
+  local seconds = redis.call('TTL', key)
+  if seconds ~= -2 and seconds < 604800 / 2 then redis.call('EXPIRE', key, 604800) end
+end
+local function unlist(key, index, name)
+  redis.call('SREM', index .. 'attention', name)
+  if redis.call('ZREM', index .. 'driven', name) == 0 then return false end
+  local total, done, owed, backlog = unpack(redis.call('HMGET', key, 'total', 'done', 'owed', 'backlog'))
+  local counts = {bytes = redis.call('HSTRLEN', key, 'message'), total = tonumber(total or 0), done = tonumber(done or 0)}
+  for field, count in pairs(counts) do
+    if count > 0 then redis.call('HINCRBY', index .. 'counts', field, -count) end
+  end
+  if owed then redis.call('ZREM', index .. 'owed:' .. owed, name) end
+  if backlog then redis.call('ZREM', index .. 'backlog', backlog) end
+  return owed
+end
+local function removeRecord(prefix, index, name)
+  local run48 = redis.call('HGET', index .. 'records', name)
+  if not run48 then return nil end
+  local key = recordKey(prefix, run48)
+  if redis.call('ZREM', index .. 'finished', name) == 0 then unlist(key, index, name) end
+  redis.call('ZREM', index .. 'owed', name)
+  redis.call('HDEL', index .. 'records', name)
+  redis.call('DEL', key)
+  return key
+end
+for at = 3, #ARGV do removeRecord(ARGV[1], ARGV[2], ARGV[at]) end
+return #ARGV - 2
+"""
+ADD_AND_PUSH_LUA = r"""
+local function addRecords(ARGV)
+local function run48Of(uid) return string.sub(uid, 1, 8) .. string.sub(uid, 10, 13) end
+local function recordKey(prefix, run48) return prefix .. 'arp:canvas:' .. run48 end
+local function nowMs()
+  local time = redis.call('TIME')
+  return time[1] .. string.format('%03d', time[2] / 1000)
+end
+local function renew(key)
+  local seconds = redis.call('TTL', key)
+  if seconds ~= -2 and seconds < 604800 / 2 then redis.call('EXPIRE', key, 604800) end
+end
+local prefix, index, ruleOf, results = unpack(ARGV, 1, 4)
+local verdicts, entries, bytes, total = {}, {}, 0, 0
+local isOpen = ruleOf == '' or redis.call('SISMEMBER', index .. 'direct', ruleOf) == 1
+local free = 234881024 - tonumber(redis.call('HGET', index .. 'counts', 'bytes') or 0)
+local now = nowMs()
+local function deleteEndedResults(ids)
+  for _, id in ipairs(cjson.decode(ids)) do
+    local status = string.match(redis.call('GETRANGE', results .. id, 0, 63), '^{%s*"status":%s*"([^"]*)"')
+    if status == 'SUCCESS' or status == 'FAILURE' or status == 'REVOKED' then redis.call('DEL', results .. id) end
+  end
+end
+local function add(name, uid, steps, meta, message, owed, backlog, reusedIds)
+  local run48 = run48Of(uid)
+  local known = redis.call('HGET', index .. 'records', name)
+  if known then return known == run48 and 'Added' or 'Taken' end
+  if redis.call('HEXISTS', index .. 'heads', name) == 1 or redis.call('ZSCORE', index .. 'taken', name) then return 'Taken' end
+  if not isOpen or bytes + #message > free then return 'Refused' end
+  local key = recordKey(prefix, run48)
+  if redis.call('EXISTS', key) == 1 then return 'Refused' end
+  redis.call('HSET', key, 'index', index, 'name', name, 'at', now, 'total', steps, 'meta', meta, 'message', message)
+  redis.call('EXPIRE', key, 604800)
+  redis.call('HSET', index .. 'records', name, run48)
+  if owed ~= '' then
+    redis.call('HSET', key, 'owed', owed)
+    redis.call('ZADD', index .. 'owed:' .. owed, now, name)
+    redis.call('EXPIRE', index .. 'owed:' .. owed, 604800)
+  end
+  if backlog ~= '' then
+    redis.call('HSET', key, 'backlog', backlog)
+    redis.call('ZADD', index .. 'backlog', 0, backlog)
+  end
+  if reusedIds ~= '' then deleteEndedResults(reusedIds) end
+  entries[#entries + 1], entries[#entries + 2] = now, name
+  bytes, total = bytes + #message, total + steps
+  return 'Added'
+end
+for at = 5, #ARGV, 8 do verdicts[#verdicts + 1] = add(unpack(ARGV, at, at + 7)) end
+if #entries > 0 then
+  redis.call('ZADD', index .. 'driven', unpack(entries))
+  redis.call('HINCRBY', index .. 'counts', 'bytes', bytes)
+  if redis.call('HINCRBY', index .. 'counts', 'total', total) == total then
+    for _, name in ipairs({'records', 'driven', 'counts', 'backlog'}) do renew(index .. name) end
+  end
+end
+return verdicts
+end
+local verdicts = addRecords({unpack(ARGV, #KEYS + 1)})
+if verdicts[1] == 'Added' then
+  for at, list in ipairs(KEYS) do redis.call('LPUSH', list, ARGV[at]) end
+end
+return verdicts
+"""

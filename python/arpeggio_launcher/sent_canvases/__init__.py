@@ -1,0 +1,1 @@
+"""Continues the canvases of worker-driven runs, whose steps travel in Celery's own fields (`core/sent-canvases/`)."""

@@ -1,0 +1,76 @@
+"""Asks Redis whether this worker may send what follows a step (`core/sent-canvases/step-claim.ts`)."""
+
+from __future__ import annotations
+
+import contextlib
+import functools
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from celery import current_task
+
+from ..attempts.record import start_of_results
+from ..attempts.step_ids import step_id_of
+from ..pod_status import log
+from ..redis_errors import REDIS_ERRORS
+from ..result_store import call_when_back
+from ..shared_with_operator import CANVAS_HEADER, CLAIM_STEPS_LUA
+
+if TYPE_CHECKING:
+    from redis import Redis
+
+SUCCEEDED, FAILED, STOPPED = 'Succeeded', 'Failed', 'Stopped'
+GRANTED, UNRECORDED, DUPLICATE, TAKEN_OVER = 'Granted', 'Unrecorded', 'Duplicate', 'TakenOver'
+# The first 48 bits of a UUID, with the hyphen among them.
+RUN_ID_LENGTH = 13
+# The audit deletes these copies when a run has succeeded.
+MIN_COPY_SECONDS = 86400
+
+
+class CanvasStep(NamedTuple):
+    # The `CanvasHeader` of its message.
+    header: dict[str, Any]
+    encoded_id: str
+
+    @property
+    def plan_index(self) -> int:
+        """Decodes the 20 bits after the variant (`core/base/task-id.ts`)."""
+        return (int(self.encoded_id[19:23] + self.encoded_id[24:28], 16) >> 10) & 0xFFFFF
+
+
+def canvas_step_of(task_id: object, fields: Any) -> CanvasStep | None:
+    """`fields` are a task's request or the headers of a message. None for a task to which an app copied the header."""
+    header = fields.get(CANVAS_HEADER)
+    if not isinstance(header, dict):
+        return None
+    encoded_id, uid = step_id_of(task_id, fields), header.get('uid')
+    if encoded_id and isinstance(uid, str) and uid[:RUN_ID_LENGTH] == encoded_id[:RUN_ID_LENGTH]:
+        return CanvasStep(header, encoded_id)
+    return None
+
+
+class Claims:
+    def __init__(self, results: Redis, results_prefix: str) -> None:
+        self._claim = results.register_script(CLAIM_STEPS_LUA)
+        self._results = results
+        self._prefix = results_prefix
+        self._result_key_prefix = start_of_results(results_prefix)
+
+    def claim(self, step: CanvasStep, outcome: str, is_chord_member: bool) -> str:
+        """Returns the verdict. Waits while Redis is unreachable, as the result store does."""
+        result_key = self._result_key_prefix + step.encoded_id
+        member = '1' if is_chord_member else ''
+        args = [self._prefix, step.header['uid'], step.plan_index, outcome, result_key, member]
+        # The main process must not wait where it stores nothing. The audit finds such an end by its note.
+        claim = functools.partial(call_when_back, self._claim) if current_task or outcome != STOPPED else self._claim
+        try:
+            verdict: bytes = claim(args=args)[0]
+        except REDIS_ERRORS as error:
+            log(f'step {step.encoded_id} could not be claimed, so the operator continues its canvas: {error!r}')
+            return TAKEN_OVER
+        return verdict.decode()
+
+    def keep_result(self, step: CanvasStep, result_expires: float | None) -> None:
+        """A retry or a takeover needs the copy under the encoded id, however soon the app lets results expire."""
+        if result_expires and result_expires < MIN_COPY_SECONDS:
+            with contextlib.suppress(*REDIS_ERRORS):
+                self._results.expire(self._result_key_prefix + step.encoded_id, MIN_COPY_SECONDS)

@@ -1,0 +1,120 @@
+"""Sends the prepared signatures of worker-driven runs (`arpeggio_celery/prepared.py`).
+
+Such a signature goes to its queue as it is. One from an app with hooks also has the call as the app made it. That call
+takes Celery's own way, so the hooks run when the step is due. Its message then gets the step's queue and headers.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, Callable
+
+from celery.canvas import Signature
+from kombu import Queue, serialization
+
+from arpeggio_celery.prepared import ORIGINAL_OPTION, message_of
+from arpeggio_celery.redis_lists import RedisLists, envelope_of
+from arpeggio_celery.shared_with_operator import PREPARED_OPTION
+
+from ..redis_errors import REDIS_ERRORS
+from .step_endings import STEP_HEADERS
+
+if TYPE_CHECKING:
+    from celery import Celery
+    from celery.app.amqp import AMQP
+    from kombu import Producer
+    from redis import Redis
+
+    from ..patient_sending import PatientSending
+
+# The options that say where a task stands in its canvas. Celery adds some of them as it sends a group or a chord.
+POSITION_OPTIONS = (
+    'task_id', 'link', 'link_error', 'chain', 'chord', 'group_id', 'group_index', 'root_id', 'parent_id', 'reply_to',
+)  # fmt: skip
+TRACE_HEADERS = ('traceparent', 'tracestate', 'baggage')
+
+
+class PreparedSending:
+    def __init__(self, sending: PatientSending, broker: Redis | None) -> None:
+        """`broker` is None for RabbitMQ."""
+        self._sending = sending
+        self._broker = broker
+        self._lists: RedisLists | None = None
+        # By task id, the options of the prepared signatures whose original calls are being sent.
+        self._in_hooks: dict[str, dict[str, Any]] = {}
+
+    def apply_async(
+        self, apply: Callable[..., Any], sig: Signature, args: Any = None, kwargs: Any = None, *more: Any, **given: Any
+    ) -> Any:
+        if PREPARED_OPTION not in sig.options:
+            return apply(sig, args, kwargs, *more, **given)
+        if ORIGINAL_OPTION in sig.options:
+            return self._send_original(apply, sig, args, kwargs, given)
+        return self._send_prepared(sig, args, kwargs, given)
+
+    def _send_prepared(self, sig: Signature, args: Any, kwargs: Any, given: dict[str, Any]) -> Any:
+        app, parent = sig.app, sig.app.current_worker_task
+        options = {**sig.options, **{name: given[name] for name in POSITION_OPTIONS if given.get(name) is not None}}
+        if parent:
+            _inherit(options, parent.request)
+        if not sig.immutable:
+            sig = Signature(sig.task, (*(args or ()), *sig.args), {**sig.kwargs, **(kwargs or {})})
+        body, publish_options = message_of(app, sig, options)
+        if not self._push(app, body, publish_options):
+            with app.producer_or_acquire(given.get('producer')) as producer:
+                self._sending.publish(producer, body, publish_options)
+        result = app.AsyncResult(publish_options['correlation_id'])
+        if parent and given.get('add_to_parent', True):
+            parent.add_trail(result)
+        return result
+
+    def _push(self, app: Celery, body: object, options: dict[str, Any]) -> bool:
+        """The short way on Redis. After an error, kombu sends the message and waits for the broker."""
+        if self._broker is None:
+            return False
+        self._lists = self._lists or RedisLists(app.conf.broker_transport_options)
+        text = serialization.dumps(body, serializer='json')[2]
+        try:
+            self._broker.lpush(self._lists.key_of(options), envelope_of(text, options))
+        except REDIS_ERRORS:
+            return False
+        return True
+
+    def _send_original(
+        self, apply: Callable[..., Any], sig: Signature, args: Any, kwargs: Any, given: dict[str, Any]
+    ) -> Any:
+        original = {'args': sig.args, 'kwargs': sig.kwargs, **sig.options[ORIGINAL_OPTION]}
+        position = {name: sig.options[name] for name in POSITION_OPTIONS if name in sig.options}
+        options = {**original['options'], **position}
+        call = Signature(sig.task, original['args'], original['kwargs'], options, immutable=sig.immutable, app=sig.app)
+        task_id = call.freeze().id
+        self._in_hooks[task_id] = sig.options
+        try:
+            return apply(call, args, kwargs, **given)
+        finally:
+            self._in_hooks.pop(task_id, None)
+
+    def make_sender(self, create_sender: Callable[..., Any], amqp: AMQP) -> Callable[..., Any]:
+        send = create_sender(amqp)
+
+        def send_as_recorded(producer: Producer, name: str, message: Any, *args: Any, **options: Any) -> Any:
+            prepared = self._in_hooks.get(message[0].get('id')) if self._in_hooks else None
+            if prepared:
+                own = {key: value for key, value in (prepared.get('headers') or {}).items() if key in STEP_HEADERS}
+                stored = {'ignore_result': False} if own else {}
+                options['headers'] = {**(options.get('headers') or {}), **own, **stored}
+                # RabbitMQ would drop a message with `expiration`, and nobody would store REVOKED.
+                for dropped in ('exchange', 'routing_key', 'expiration'):
+                    options.pop(dropped, None)
+                options.update(queue=Queue(prepared['queue']), exchange_type='direct', declare=[])
+            return send(producer, name, message, *args, **options)
+
+        return send_as_recorded
+
+
+def _inherit(options: dict[str, Any], parent: Any) -> None:
+    """What follows a task belongs to its family and to its trace, unless the signature names others."""
+    options['root_id'] = options.get('root_id') or parent.root_id or parent.id
+    options['parent_id'] = options.get('parent_id') or parent.id
+    headers = options.get('headers') or {}
+    if 'traceparent' not in headers and parent.get('traceparent'):
+        options['headers'] = {**{name: parent.get(name) for name in TRACE_HEADERS if parent.get(name)}, **headers}

@@ -1,0 +1,274 @@
+"""Claims each end of a step of a worker-driven run, before Celery sends what follows or stores the result.
+
+If the claim is granted, Celery continues the canvas as it does natively. Otherwise the successors are removed from the
+request, and the engine continues it. A step whose task does something that the record of the run cannot express is
+handed to the engine at that moment.
+"""
+
+from __future__ import annotations
+
+import functools
+from typing import TYPE_CHECKING, Any, Callable, Mapping
+
+from billiard.exceptions import Terminated, WorkerLostError
+from celery import Task, states
+from celery.app.routes import MapRoute
+from celery.app.task import Context
+from celery.app.trace import task_has_custom
+from celery.backends.base import Backend
+from celery.canvas import Signature
+from celery.exceptions import ChordError, NotRegistered, Reject
+
+from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
+from ..stand_ins import placeholders
+from ..stand_ins.children import Child, add_children
+from .claims import DUPLICATE, FAILED, GRANTED, STOPPED, SUCCEEDED, UNRECORDED, CanvasStep, Claims, canvas_step_of
+from .successors import drop_successors, hand_to_engine, has_changed_successors, remember_successors
+
+if TYPE_CHECKING:
+    from celery.worker.consumer import Consumer
+    from celery.worker.request import Request
+    from kombu.message import Message
+
+    from ..endings.ending import Ending
+
+STEP_HEADERS = (KEY_HEADER, CANVAS_HEADER, STEP_ID_HEADER)
+# Only the engine knows what follows these. For example, it repeats an attempt whose process was lost.
+STOPPING_ERRORS = (WorkerLostError, Terminated, Reject, NotRegistered)
+ALWAYS_STORABLE = (type(None), str, int, float)
+STOPPED_STATES = ('Stopped', 'Ignored', 'Rejected')
+# How Celery begins the ChordError for a body that it could not send, although no member has failed.
+UNSENT_BODY_ERRORS = ('Callback error', 'Join error')
+
+
+class StepEndings:
+    def __init__(self, claims: Claims) -> None:
+        self._claims = claims
+
+    def build_tracer(self, build: Callable[..., Any], name: str, task: Task, *args: Any, **options: Any) -> Any:
+        """Wraps the outermost code of the app, also in a task that was registered after the worker's start."""
+        if not vars(task).get('arpeggio_claims_ends'):
+            task.arpeggio_claims_ends = True
+            if task_has_custom(task, 'before_start'):
+                task.before_start = _remembering_successors(task, task.before_start)
+            if task_has_custom(task, '__call__'):
+                type(task).__call__ = self._claiming(task, type(task).__call__)
+            else:
+                task.run = self._claiming(task, task.run)
+        return build(name, task, *args, **options)
+
+    def _claiming(self, task: Task, call: Callable[..., Any]) -> Callable[..., Any]:
+        @functools.wraps(call)
+        def call_and_claim(*args: Any, **kwargs: Any) -> Any:
+            request = task.request
+            # A task that calls its own function does so with the same request.
+            if not request.get(CANVAS_HEADER) or request.get('arpeggio_is_running'):
+                return call(*args, **kwargs)
+            request.arpeggio_is_running = True
+            remember_successors(request)
+            try:
+                value = call(*args, **kwargs)
+            finally:
+                if placeholders.is_shown(request):  # A task that was registered late has no stand-ins to do this.
+                    placeholders.hide(request)
+            if not isinstance(value, ALWAYS_STORABLE) and _step_of(request):
+                # Celery would raise this EncodeError only after the success has been claimed.
+                task.backend.encode(task.backend.encode_result(value, states.SUCCESS))
+            self.claim_success(task)
+            return value
+
+        return call_and_claim
+
+    def claim_success(self, task: Task) -> None:
+        request = task.request
+        step = _step_of(request)
+        # The audit would take a successor that the task has removed for lost, and send it.
+        outcome = STOPPED if has_changed_successors(request) else SUCCEEDED
+        if step and not self._may_continue(step, request, outcome):
+            hand_to_engine(request)
+            add_children(task)
+
+    def mark_as_done(
+        self,
+        mark: Callable[..., None],
+        backend: Backend,
+        task_id: str,
+        result: object,
+        request: Context | None = None,
+        *args: Any,
+        **kwargs: Any,
+    ) -> None:
+        step, verdict = getattr(request, 'arpeggio_claims', {}).get(SUCCEEDED, (None, None))
+        # The step's own result comes last: after it, neither the audit nor a redelivery makes up for anything.
+        if step and 'children' in step.header and _owns_result(backend, step, verdict, states.SUCCESS):
+            of_run = Context(id=step.header['resultId'])
+            of_run.children.extend(Child([[each, None], None]) for each in step.header['children'])
+            backend.store_result(of_run.id, result, states.SUCCESS, request=of_run)
+        mark(backend, task_id, result, request, *args, **kwargs)
+        if step and verdict == GRANTED and step.encoded_id != task_id:
+            self._claims.keep_result(step, backend.prepare_expires(None, float))
+
+    def mark_as_failure(
+        self,
+        mark: Callable[..., None],
+        backend: Backend,
+        task_id: str,
+        exc: BaseException,
+        traceback: str | None = None,
+        request: Context | None = None,
+        *args: Any,
+        **kwargs: Any,
+    ) -> None:
+        step = _step_of(request) if isinstance(request, Context) and request.id == task_id else None
+        ends_run = False
+        if step:
+            outcome = STOPPED if isinstance(exc, STOPPING_ERRORS) else FAILED
+            if not self._may_continue(step, request, outcome):
+                drop_successors(request)
+            verdict = self._verdict(step, request, outcome)
+            is_final = verdict == UNRECORDED or (outcome == FAILED and not step.header.get('defersFailure'))
+            ends_run = is_final and _owns_result(backend, step, verdict, states.FAILURE)
+        mark(backend, task_id, exc, traceback, request, *args, **kwargs)
+        if step and ends_run:
+            of_run = Context(id=step.header['resultId'])
+            backend.store_result(of_run.id, exc, states.FAILURE, traceback=traceback, request=of_run)
+
+    def mark_as_revoked(self, mark: Callable[..., None], backend: Backend, *args: Any, **kwargs: Any) -> None:
+        if isinstance(kwargs.get('request'), Context):
+            self._stop(kwargs['request'])
+        mark(backend, *args, **kwargs)
+
+    def claim_if_stopped(self, request: Request, ending: Ending) -> None:
+        """Runs in the main process. Celery stores nothing for some of these ends."""
+        if ending.state in STOPPED_STATES and CANVAS_HEADER in request.request_dict:
+            self._stop(request._context)
+
+    def _stop(self, request: Context) -> None:
+        step = _step_of(request)
+        if step and not self._may_continue(step, request, STOPPED):
+            drop_successors(request)
+
+    def on_unknown_task(
+        self, on_unknown: Callable[..., Any], consumer: Consumer, body: Any, message: Message, error: Exception
+    ) -> Any:
+        self.claim_dropped(message.headers)
+        return on_unknown(consumer, body, message, error)
+
+    def claim_dropped(self, headers: object) -> None:
+        """For a message of which Celery makes no request."""
+        step = canvas_step_of(headers.get('id'), headers) if isinstance(headers, Mapping) else None
+        if step:
+            self._claims.claim(step, STOPPED, is_chord_member=False)
+
+    def fail_body(self, fail: Callable[..., Any], backend: Backend, callback: Any, exc: Any = None) -> Any:
+        """The record counts a chord's body as sent once all members have succeeded, so it needs an end of its own."""
+        is_unsent = isinstance(exc, ChordError) and str(exc).startswith(UNSENT_BODY_ERRORS)
+        body = Context(callback.options.get('headers') or {}, id=callback.options.get('task_id'))
+        if is_unsent and _step_of(body):
+            self.mark_as_failure(_store_failure, backend, body.id, exc, request=body)
+            if body.arpeggio_claims[FAILED][1] not in (GRANTED, UNRECORDED):
+                return None
+        return fail(backend, callback, exc)
+
+    def signature_for_retry(
+        self, make: Callable[..., Signature], task: Task, request: Context | None = None, *args: Any, **options: Any
+    ) -> Signature:
+        """Keeps the headers of the step, also if the app gives its own. Celery 5.2 would keep none."""
+        request = request or task.request
+        if not _step_of(request):
+            return make(task, request, *args, **options)
+        # The audit looks for the step in its recorded queue, and the workers of another may not claim.
+        if options.get('queue') not in (None, _queue_of(request)) or has_changed_successors(request):
+            self._hand_over(request)
+        sig = make(task, request, *args, **options)
+        sig.options['headers'] = {**(sig.options.get('headers') or {}), **_step_headers_of(request)}
+        return sig
+
+    def replace(self, replace: Callable[..., Any], task: Task, sig: Signature) -> Any:
+        """One task in the same queue takes over the step and its claim. The engine follows any other replacement."""
+        request = task.request
+        if not _step_of(request) or has_changed_successors(request) or not _can_be_step(task, sig):
+            self._hand_over(request)
+            return replace(task, sig)
+        headers = {**(sig.options.get('headers') or {}), **_step_headers_of(request)}
+        # Celery would join the rest of the chain with `|`, which moves steps into the bodies of chords.
+        chain, request.chain = request.chain, None
+        try:
+            return replace(task, sig.clone().set(headers=headers, ignore_result=False, chain=chain))
+        finally:
+            request.chain = chain
+
+    def add_to_chord(self, add: Callable[..., Any], task: Task, *args: Any, **kwargs: Any) -> Any:
+        """The record does not list the added member, so the audit would take the body for lost."""
+        if task.request.chord:
+            self._hand_over(task.request)
+        return add(task, *args, **kwargs)
+
+    def _hand_over(self, request: Context) -> None:
+        """For a task that is still running. Without a record no engine follows the run, so Celery keeps it."""
+        step = _step_of(request)
+        if step and not self._may_continue(step, request, STOPPED):
+            hand_to_engine(request)
+            placeholders.show(request)
+
+    def _may_continue(self, step: CanvasStep, request: Context, outcome: str) -> bool:
+        verdict = self._verdict(step, request, outcome)
+        return verdict == UNRECORDED or (verdict == GRANTED and outcome != STOPPED)
+
+    def _verdict(self, step: CanvasStep, request: Context, outcome: str) -> str:
+        """Celery may report one end twice. A success becomes a failure if its value cannot be sent or stored."""
+        claims: dict[str, tuple[CanvasStep, str]] = vars(request).setdefault('arpeggio_claims', {})
+        if outcome not in claims:
+            claims[outcome] = step, self._claims.claim(step, outcome, bool(request.chord))
+        return claims[outcome][1]
+
+
+def _remembering_successors(task: Task, before_start: Callable[..., Any]) -> Callable[..., Any]:
+    @functools.wraps(before_start)
+    def remember_and_call(*args: Any, **kwargs: Any) -> Any:
+        if task.request.get(CANVAS_HEADER):
+            remember_successors(task.request)
+        return before_start(*args, **kwargs)
+
+    return remember_and_call
+
+
+def _step_of(request: Context) -> CanvasStep | None:
+    return None if request.is_eager else canvas_step_of(request.id, request)
+
+
+def _step_headers_of(request: Context) -> dict[str, Any]:
+    own = {name: request.get(name) for name in STEP_HEADERS if request.get(name)}
+    return {**own, **placeholders.headers_of(request)}
+
+
+def _queue_of(request: Context) -> Any:
+    return (request.delivery_info or {}).get('routing_key')
+
+
+def _can_be_step(task: Task, sig: Signature) -> bool:
+    """Whether a replacement is one task that gets the step's id and queue. No router function is called."""
+    app, router, queue = task.app, task.app.amqp.router, _queue_of(task.request)
+    if sig.subtask_type or sig.id or not all(isinstance(each, MapRoute) for each in router.routes or ()):
+        return False
+    declared = app.tasks[sig.task]._get_exec_options() if sig.task in app.tasks else {}
+    options = {**declared, **sig.options}
+    if options.get('exchange') or options.get('routing_key'):
+        return False
+    route = router.route({'queue': options.get('queue')}, sig.task)
+    return getattr(route.get('queue'), 'name', None) == queue and not route.get('exchange')
+
+
+def _owns_result(backend: Backend, step: CanvasStep, verdict: str, state: str) -> bool:
+    """Whether this worker stores the outcome under the id of the canvas. Ask before the step's own result is stored."""
+    if 'resultId' not in step.header:
+        return False
+    # The first execution may have died before its results, or it may have ended in another way.
+    if verdict == DUPLICATE:
+        stored = backend.get_task_meta(step.encoded_id, cache=False)['status']
+        return stored == state or stored not in states.READY_STATES
+    return verdict in (GRANTED, UNRECORDED)
+
+
+def _store_failure(backend: Backend, task_id: str, exc: BaseException, traceback: str | None, request: Context) -> None:
+    backend.store_result(task_id, exc, states.FAILURE, traceback=traceback, request=request)

@@ -1,0 +1,87 @@
+"""What follows a step in its request: finds changes that the task made, and turns the step into one of the engine."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from celery.app.task import Context
+
+from ..shared_with_operator import CANVAS_HEADER, CLEARED_FIELD, FOLLOWS_HEADER
+from ..stand_ins.placeholders import CLEARABLE, ChainChanged
+
+# The attribute of a request with `chain`, `callbacks` and `chord` as the message had them.
+RECEIVED = 'arpeggio_received'
+# The text of `chain` and `callbacks` at that time. It also shows an edit within one of their signatures.
+RECEIVED_TEXTS = 'arpeggio_received_texts'
+
+
+def remember_successors(request: Context) -> None:
+    """Call it before the app's code sees the request."""
+    if not hasattr(request, RECEIVED):
+        received = _successors_in(request)
+        setattr(request, RECEIVED, received)
+        setattr(request, RECEIVED_TEXTS, {name: repr(received[name]) for name in CLEARABLE})
+
+
+def _successors_in(request: Context) -> dict[str, Any]:
+    return {'chain': list(request.chain or ()), 'callbacks': list(request.callbacks or ()), 'chord': request.chord}
+
+
+def has_changed_successors(request: Context) -> bool:
+    return hasattr(request, RECEIVED) and getattr(request, RECEIVED) != _successors_in(request)
+
+
+def drop_successors(request: Context) -> None:
+    """After this, Celery sends nothing, calls no errback and ends no later id."""
+    request.chain = request.callbacks = request.errbacks = request.chord = None
+
+
+def hand_to_engine(request: Context) -> None:
+    """Makes the request look as if the engine had sent its message. The stand-ins then report what the task does.
+
+    Raises ChainChanged if the task has changed its chain or callbacks in another way than by clearing them.
+    """
+    left = _successors_in(request)
+    received = vars(request).pop(RECEIVED, left)
+    texts = vars(request).pop(RECEIVED_TEXTS, None)
+    drop_successors(request)
+    setattr(request, CANVAS_HEADER, None)
+    if request.headers:
+        request.headers = {name: value for name, value in request.headers.items() if name != CANVAS_HEADER}
+    setattr(request, FOLLOWS_HEADER, _follows_header(**received))
+    setattr(request, CLEARED_FIELD, ' '.join(name for name in CLEARABLE if received[name] and not left[name]) or None)
+    for name in CLEARABLE:
+        if left[name] and texts and repr(left[name]) != texts[name]:
+            raise ChainChanged.of(request, name)
+
+
+def _follows_header(chain: list[Any], callbacks: list[Any], chord: Any) -> dict[str, Any]:
+    """The header that `core/workflow/publish/follows-header.ts` would have written."""
+    follows: dict[str, Any] = {'chord': True} if chord else {}
+    if chain:
+        # Celery keeps a chain in reverse.
+        ids = [_id_of(each['kwargs']['body'] if _is_chord(each) else each) for each in reversed(chain)]
+        first = chain[-1]['kwargs']['header'] if _is_chord(chain[-1]) else chain[-1]
+        follows.update(chain=len(chain), chain_ids=json.dumps(ids), children_by_chain=json.dumps([_result_of(first)]))
+    if callbacks:
+        results = [_result_of(each) for each in callbacks]
+        children = results if len(results) == 1 else [[[None, None], results]]
+        follows.update(callbacks=len(callbacks), children_by_callbacks=json.dumps(children))
+    return follows
+
+
+def _is_chord(sig: Any) -> bool:
+    return bool(sig.get('subtask_type') == 'chord')
+
+
+def _id_of(sig: Any) -> Any:
+    return (sig.get('options') or {}).get('task_id')
+
+
+def _result_of(sig: Any) -> list[Any]:
+    """In the form of `AsyncResult.as_tuple`. Celery turns a header into a list when it copies a chord."""
+    if not isinstance(sig, dict):
+        return [[None, None], [_result_of(each) for each in sig]]
+    is_group = sig.get('subtask_type') == 'group'
+    return [[_id_of(sig), None], [_result_of(each) for each in sig['kwargs']['tasks']] if is_group else None]

@@ -1,0 +1,40 @@
+// Writes the module through which `arpeggio_celery` knows the keys, limits and scripts of worker-driven runs.
+import { limits } from '#core/base/limits.ts';
+import { reservedHeaders } from '#core/celery/client-headers.ts';
+import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { stepIdHeader } from '#core/celery/step-id-header.ts';
+import { keyHeader } from '#core/celery/task-message.ts';
+import { booksPrefix } from '#core/connection/amqp-broker.ts';
+import { widestWrittenGroup } from '#core/from-celery/fold-members.ts';
+import { RULE_CACHE_MS } from '#core/sent-canvases/direct-rule.ts';
+import { canvasHeader, ignoredResultsHeader, preparedOption } from '#core/sent-canvases/step-claim.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { pythonOf } from './launcher-values.ts';
+import { luaOfPackage } from './lua-scripts.ts';
+
+export const packageValuesPath = 'python/arpeggio_celery/shared_with_operator.py';
+
+const keys = new BrokerKeys('');
+
+const values: Readonly<Record<string, unknown>> = {
+  QUEUE_RULES_KEY: keys.traffic,
+  DIRECT_RULE_KEY: keys.directRule(''),
+  RABBITMQ_BOOKS_PREFIX: booksPrefix('', { vhost: '{vhost}' }),
+  RESULT_KEY: resultKeyPrefix,
+  RULE_CACHE_MS,
+  KEY_HEADER: keyHeader,
+  STEP_ID_HEADER: stepIdHeader,
+  CANVAS_HEADER: canvasHeader,
+  IGNORED_RESULTS_HEADER: ignoredResultsHeader,
+  RESERVED_HEADERS: [...reservedHeaders],
+  PREPARED_OPTION: preparedOption,
+  MAX_ELEMENTS: limits.smallRunSteps,
+  MAX_CANVAS_BYTES: limits.smallRunBytes,
+  MAX_GROUP_SIZE: widestWrittenGroup,
+  ...luaOfPackage(),
+};
+
+export function buildPackageValues(): string {
+  const head = '"""Made by npm run generate from scripts/generated/package-values.ts; do not edit."""';
+  return `${[head, '', ...Object.entries(values).map(([name, value]) => `${name} = ${pythonOf(value)}`)].join('\n')}\n`;
+}

@@ -1,0 +1,103 @@
+// Sends a small canvas straight to the queues of its first tasks, if the operator has left a rule that allows it.
+import { randomUUID } from 'node:crypto';
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import type { TaskMessageDraft } from '#core/celery/task-message.ts';
+import type { Connection } from '#core/connection/connection.ts';
+import { RULE_CACHE_MS, type DirectRoutes, type DirectRule } from '#core/sent-canvases/direct-rule.ts';
+import { DirectPlanner } from '#core/sent-canvases/direct-run.ts';
+import { objectlessUidOf, workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import { takesCanvases } from '#core/traffic/traffic-rules.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { RecordWriter } from '#io/sent-canvases/redis/record-writer.ts';
+import type { ClientMessage } from './client-message.ts';
+import type { ClientRedis } from './client-redis.ts';
+
+export interface DirectPorts {
+  readonly connection: Connection;
+  readonly canvasQueue: string;
+  /** The Redis that has the traffic rules, and that of the results. */
+  readonly rules: ClientRedis;
+  readonly results: ClientRedis;
+  /** Rejects if the message may not have reached its queue. */
+  readonly publish: (message: ClientMessage) => Promise<void>;
+}
+
+interface Direct {
+  readonly planner: DirectPlanner;
+  readonly records: RecordWriter;
+}
+
+export class DirectSender {
+  readonly #ports: DirectPorts;
+  #known: { readonly direct: Promise<Direct | undefined>; readonly readAtMs: number } | undefined;
+
+  constructor(ports: DirectPorts) {
+    this.#ports = ports;
+  }
+
+  /** Resolves to false if nothing was sent, because the canvas has to go to the operator. */
+  async send({ draft, text }: ClientMessage): Promise<boolean> {
+    const direct = await this.#direct();
+    if (direct === undefined) return false;
+    const { planner, records } = direct;
+    const uid = objectlessUidOf(planner.rule.uidTag, randomUUID());
+    const servesHighestFirst = this.#ports.connection.amqp !== undefined;
+    const context = { uid, servesHighestFirst, nowMs: Date.now(), newId: randomUUID, origin: 'arpeggio-client' };
+    const run = planner.plan(draft, context);
+    if (run === undefined) return false;
+    const { meta, chords, drafts } = run;
+    const [name, reusedIds] = [workflowNameOf(draft.id), meta.steps.flatMap(({ id }) => id ?? [])];
+    const verdict = await records.add({ name, meta, message: text, reusedIds, chords }).catch((error: unknown) => {
+      // An answer that was lost may be `Added`. The operator then finds the name taken, and its audit starts the canvas.
+      this.#known = { direct: Promise.resolve(undefined), readAtMs: performance.now() };
+      return error;
+    });
+    if (verdict !== 'Added') return false;
+    const published = await Promise.allSettled(drafts.map((each) => this.#ports.publish(messageOf(each))));
+    // Once one member of a group is sent the run has begun, and the audit sends the others.
+    if (!published.every((each) => each.status === 'rejected')) return true;
+    // The caller learns that the canvas was not sent, so the audit must not start it.
+    await records.remove(name).catch(() => undefined);
+    throw published[0]?.reason;
+  }
+
+  /** Stops the workers from continuing a canvas, also while no operator runs. Never rejects: the revoke itself follows. */
+  async cancel(id: string): Promise<void> {
+    await (await this.#direct())?.records.request(workflowNameOf(id), 'Cancel').catch(() => false);
+  }
+
+  #direct(): Promise<Direct | undefined> {
+    const readAtMs = performance.now();
+    // An account that may not read the rule sends its canvases to the operator.
+    if (this.#known === undefined || readAtMs - this.#known.readAtMs > RULE_CACHE_MS)
+      this.#known = { direct: this.#read().catch(() => undefined), readAtMs };
+    return this.#known.direct;
+  }
+
+  async #read(): Promise<Direct | undefined> {
+    const { connection, canvasQueue, rules, results } = this.#ports;
+    const keys = new BrokerKeys(connection.keyPrefix);
+    const [traffic, [ruleText, routesText]] = await Promise.all([
+      rules.client.hget(keys.traffic, canvasQueue),
+      rules.client.hmget(keys.directRule(canvasQueue), 'rule', 'routes'),
+    ]);
+    if (!takesCanvases(traffic ?? '') || typeof ruleText !== 'string' || typeof routesText !== 'string')
+      return undefined;
+    const rule = JSON.parse(ruleText) as DirectRule;
+    if ((rule.version as number) !== 1) return undefined;
+    return {
+      planner: new DirectPlanner(rule, JSON.parse(routesText) as DirectRoutes),
+      records: new RecordWriter({ ...rule, client: results.client }, rule.taskQueue),
+    };
+  }
+}
+
+function messageOf(draft: TaskMessageDraft): ClientMessage {
+  return {
+    draft,
+    queue: draft.queue,
+    priority: draft.priority ?? 0,
+    text: encodeTaskMessage(draft),
+    isForOperator: false,
+  };
+}

@@ -1,0 +1,49 @@
+// A client that sends canvases straight to their workers, in the order of `sdk/broker/direct-sender.ts`.
+import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import type { TaskMessageDraft } from '#core/celery/task-message.ts';
+import { DirectPlanner } from '#core/sent-canvases/direct-run.ts';
+import { objectlessUidOf, workflowNameOf } from '#io/sent-canvases/run-names.ts';
+import type { Actor } from '../kernel/actor.ts';
+import type { Chance } from '../kernel/chance.ts';
+import { Link } from '../kernel/link.ts';
+import { canvasQueue } from '../queues.ts';
+import type { FakeRedis } from '../servers/fake-redis.ts';
+import { failures, publishAs } from '../servers/redis-ports.ts';
+import type { Surroundings } from '../surroundings.ts';
+import { uuidBy } from './sent-canvas.ts';
+
+/**
+ * Resolves to false if the canvas has to go to the operator. A publication that fails stands for a client that dies after
+ * it has added the record.
+ */
+export async function sendDirectly(
+  draft: TaskMessageDraft,
+  { world, client, chance }: { readonly world: Surroundings; readonly client: Actor; readonly chance: Chance },
+): Promise<boolean> {
+  const { home, broker, timeline, faults, swarm } = world;
+  const stored = home.data.objectless.data.records.rules.get(canvasQueue);
+  if (stored === undefined) return false;
+  const planner = new DirectPlanner({ ...stored.rule, prefix: '', indexPrefix: '' }, stored.routes);
+  const newId = (): string => uuidBy(chance);
+  const uid = objectlessUidOf(stored.rule.uidTag, newId());
+  const run = planner.plan(draft, { uid, servesHighestFirst: false, nowMs: home.clockMs, newId, origin: 'client' });
+  if (run === undefined) return false;
+  const { meta, chords, drafts } = run;
+  const reusedIds = meta.steps.flatMap(({ id }) => id ?? []);
+  const record = { name: workflowNameOf(draft.id), meta, message: encodeTaskMessage(draft), reusedIds, chords };
+  const linkTo = (server: FakeRedis): Link =>
+    new Link({ timeline, faults, chance, client, server, latencyMs: swarm.latencyMs, failure: failures.broker });
+  const verdict = await linkTo(home)
+    .call('add record', () => home.change(({ objectless }) => objectless.records.add(record, canvasQueue)))
+    .catch(() => undefined);
+  if (verdict !== 'Added') return false;
+  const first = drafts.map((each) => ({
+    queue: each.queue,
+    priority: each.priority ?? 0,
+    text: encodeTaskMessage(each),
+  }));
+  await linkTo(broker)
+    .call('publish first', () => publishAs('Client', broker, first))
+    .catch(() => undefined);
+  return true;
+}

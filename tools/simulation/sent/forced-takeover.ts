@@ -1,0 +1,191 @@
+// Runs one written canvas in a calm world, and has the engine take it over at a chosen moment, together with one fault.
+import type { Workflow } from '#core/resources/workflow.ts';
+import { objectPath, resources } from '#io/kube/resource.ts';
+import { RunAudit } from '#operator/sent-canvases/run-audit.ts';
+import { calmSwarm } from '../exhaustive.ts';
+import { Actor } from '../kernel/actor.ts';
+import { usualQueue } from '../queues.ts';
+import { replaced } from '../replaced.ts';
+import { runSeed, type SeedOptions } from '../seed-run.ts';
+import { namespace } from '../surroundings.ts';
+import type { Swarm } from '../swarm.ts';
+import type { World } from '../world.ts';
+import { neverMs, type SentSwarm } from './sent-swarm.ts';
+import { writtenCanvas, type Writing } from './written-canvases.ts';
+
+export interface Setting extends Writing, Partial<Pick<Swarm, 'isElsewhere' | 'tellsStart'>> {
+  /** `Client` sends directly. The operator starts the canvases of the others. */
+  readonly sender: 'Client' | 'SendTask' | 'ArpeggioCelery';
+}
+
+/** The calls of a takeover after which the operator dies. */
+const crashes = {
+  CrashAfterFreeze: 'freeze objectless',
+  CrashAfterRestore: 'restore',
+  CrashAfterAdopt: 'write objectless',
+};
+
+/** With `NoOperator` nothing is taken over: the operator dies, and stays away for `OPERATOR_AWAY_MS`. */
+export type Fault =
+  | 'None'
+  | 'WorkersDie'
+  | 'WorkersStall'
+  | 'Duplicate'
+  | 'TwoLeaders'
+  | 'NoOperator'
+  | keyof typeof crashes;
+
+export const OPERATOR_AWAY_MS = 20_000;
+const STALL_MS = 10_000;
+
+export interface Forcing {
+  readonly fault: Fault;
+  /** The index of one of `Course.points`. */
+  readonly at: number;
+}
+
+export interface Course {
+  readonly violation: string | undefined;
+  /** How the run stood each time that anything about it had changed, for as long as its record was live. */
+  readonly points: readonly string[];
+  /** The state that readers are shown in the end, and the results that Redis keeps. */
+  readonly state: string | undefined;
+  readonly results: number;
+  readonly wasTakenOver: boolean;
+  /** The kinds of the faults that struck. */
+  readonly struck: readonly string[];
+  /** From when the canvas was sent until its client had its end. */
+  readonly tookMs: number;
+}
+
+export async function courseOf(setting: Setting, forcing?: Forcing): Promise<Course> {
+  const watch = new Watch(forcing);
+  const { violation } = await runSeed(1, {
+    ...worldOf(setting, forcing?.fault === 'TwoLeaders' ? 2 : 1),
+    afterEach: (world) => watch.look(world),
+    effects: (when, _client, what, crash) => {
+      if (when === 'After' && watch.diesAfter(what)) crash();
+    },
+    spoil: () => watch.noteAudits(),
+  });
+  const { home, api, faults, client } = watch.world!;
+  const { name, sentAtMs, endedAtMs } = client!.judge.cases[0]!;
+  const { objectless, results } = home.data;
+  const [record] = await objectless.records.read([name]);
+  const { body } = api.handle({ method: 'GET', path: objectPath(resources.workflows, { namespace, name }) });
+  const run = (await objectless.read(name)) ?? (JSON.parse(body) as Workflow);
+  return {
+    violation,
+    state: record?.owner === 'Finished' ? 'Succeeded' : run.status?.state,
+    results: results.texts.size,
+    points: watch.points,
+    wasTakenOver: objectless.data.records.adopted.size > 0,
+    struck: faults.spells.map(({ kind }) => kind),
+    tookMs: endedAtMs - sentAtMs,
+  };
+}
+
+function worldOf(
+  { isElsewhere = false, tellsStart = false, sender, ...writing }: Setting,
+  operators: number,
+): SeedOptions {
+  const sent: Partial<SentSwarm> = {
+    canvases: 1,
+    written: [writtenCanvas({ ...writing, ...(sender === 'ArpeggioCelery' && { givesIds: true }) })],
+    workflowAfterMs: neverMs,
+    maxRunning: undefined,
+    engineFullUntilMs: 0,
+    hasOldWorkers: false,
+    asCelery: sender === 'ArpeggioCelery',
+    direct: Number(sender === 'Client'),
+    isBurst: false,
+  };
+  const change = { ...calmSwarm, isElsewhere, tellsStart, operators, workflows: 0 };
+  return {
+    kinds: [],
+    canvasesSent: true,
+    swarm: (drawn) => ({ ...drawn, ...change, sent: { ...drawn.sent!, ...sent } }),
+  };
+}
+
+/** Follows the one run of a world, and forces it at its point. */
+class Watch {
+  readonly points: string[] = [];
+  world: World | undefined;
+  readonly #forcing: Forcing | undefined;
+  readonly #audits = new Set<RunAudit>();
+  #lastMessage: string | undefined;
+  #fatalCall: string | undefined;
+
+  constructor(forcing: Forcing | undefined) {
+    this.#forcing = forcing;
+  }
+
+  noteAudits(): () => void {
+    const audits = this.#audits;
+    return replaced(
+      RunAudit.prototype,
+      'scan',
+      (scan) =>
+        function (this: RunAudit) {
+          audits.add(this);
+          return scan.call(this);
+        },
+    );
+  }
+
+  /** True once. */
+  diesAfter(call: string): boolean {
+    if (call !== this.#fatalCall) return false;
+    this.#fatalCall = undefined;
+    return true;
+  }
+
+  look(world: World): void {
+    if (this.world === undefined) this.#begin(world);
+    const { objectless, results } = world.home.data;
+    const { name, pushed, executed } = world.client!.judge.cases[0]!;
+    const { record, pin, finished } = objectless.data.records.entries.get(name) ?? {};
+    if (record === undefined || (pin ?? finished) !== undefined) return;
+    const point = `${pushed.length} sent, ${executed.length} ran, ${record.claims.size} claimed, ${results.texts.size} stored`;
+    if (point === this.points.at(-1)) return;
+    if (this.points.push(point) - 1 === this.#forcing?.at) this.#force(this.#forcing.fault, name, world);
+  }
+
+  #begin(world: World): void {
+    const { broker, timeline, faults, leadership } = (this.world = world);
+    const { onPushed } = broker;
+    broker.onPushed = (message, ...rest) => onPushed((this.#lastMessage = message), ...rest);
+    if (this.#forcing?.fault !== 'TwoLeaders') return;
+    timeline.in(100, new Actor('fate'), 'a second leader', () => {
+      faults.note('TwoLeaders!forced');
+      leadership.second(faults.lasts('TwoLeaders!forced', 5_000));
+    });
+  }
+
+  #force(fault: Fault, name: string, { broker, timeline, faults, fleet, leadership, operators }: World): void {
+    const note = (kind: string, ms = 0): number => {
+      faults.note(`${kind}!forced`);
+      return faults.lasts(`${kind}!forced`, ms);
+    };
+    const [workers, text] = [[...fleet.workers], this.#lastMessage];
+    if (fault === 'NoOperator') {
+      leadership.crash(operators[0]!, note('OperatorCrash', OPERATOR_AWAY_MS));
+      return;
+    }
+    if (fault === 'WorkersDie') {
+      note('WorkerDiesBeforeResult');
+      for (const worker of workers) worker.kill();
+    } else if (fault === 'WorkersStall') {
+      for (const { actor } of workers) actor.pause();
+      const resume = (): void => workers.forEach(({ actor }) => timeline.resume(actor));
+      timeline.in(note('Slow', STALL_MS), new Actor('fate'), 'workers go on', resume);
+    } else if (fault === 'Duplicate' && text !== undefined) {
+      note('MessageRepeated');
+      broker.change(({ broker: queues }) => void queues.publish([{ queue: usualQueue, priority: 0, text }]));
+      for (const worker of workers) worker.ring();
+    }
+    this.#fatalCall = crashes[fault as keyof typeof crashes];
+    for (const audit of this.#audits) audit.takeOver(name).catch(() => undefined);
+  }
+}

@@ -1,0 +1,136 @@
+// What a simulated worker does for a step of a worker-driven run. The product decides and performs it. Each call to a server
+// is a separate one, as in a Celery pool, so the worker can die between any two.
+import { keptMs, noteTimes, type AttemptNote } from '#core/attempts/attempt-note.ts';
+import { entries } from '#core/base/json-span.ts';
+import { nullText, type JsonText } from '#core/base/json-text.ts';
+import { recordIdOf } from '#core/base/task-id.ts';
+import { decodeString } from '#core/celery/signature.ts';
+import { stepIdOf } from '#core/celery/step-id-header.ts';
+import type { TaskMessage } from '#core/celery/task-message.ts';
+import type { EndOutcome } from '#core/execution/outcome.ts';
+import { settle } from '#core/execution/settle.ts';
+import { stepEndOf } from '#core/execution/settle-step.ts';
+import { canvasHeader, type ClaimVerdict, type StepClaim } from '#core/sent-canvases/step-claim.ts';
+import type { Delivery, Settlement } from '#io/brokers/broker.ts';
+import type { ChordCounter } from '#io/results/chord-counter.ts';
+import { perform, type PerformPorts } from '#worker/runtime/perform.ts';
+import type { Performed } from '../actors/run-message.ts';
+import type { WorkerSurroundings } from '../actors/worker-surroundings.ts';
+import type { Actor } from '../kernel/actor.ts';
+import { epochMs } from '../kernel/timeline.ts';
+import type { FakeRedis } from '../servers/fake-redis.ts';
+import type { RedisData } from '../servers/redis-data.ts';
+import { publishAs } from '../servers/redis-ports.ts';
+import { uuidBy } from './sent-canvas.ts';
+
+const CLAIMED_CHORD_POLL_MS = 1_000;
+
+/** The parts of its worker that a settler uses. */
+export interface SettlingWorker {
+  readonly actor: Actor;
+  /** Repeats the call until it has an answer. */
+  readonly call: <T>(server: FakeRedis, what: string, perform: () => T | Promise<T>) => Promise<T>;
+  /** Never resolves if the worker dies here. */
+  readonly mayDie: () => Promise<void>;
+}
+
+export function isDriven({ headers }: TaskMessage): boolean {
+  return headers.has(canvasHeader);
+}
+
+export class StepSettler {
+  readonly #worker: SettlingWorker;
+  readonly #around: Omit<WorkerSurroundings<unknown>, 'died' | 'thoughtDead'>;
+
+  constructor(worker: SettlingWorker, around: Omit<WorkerSurroundings<unknown>, 'died' | 'thoughtDead'>) {
+    [this.#worker, this.#around] = [worker, around];
+  }
+
+  /** Tells the operator that a task runs for long. Call the returned function when it has ended. */
+  noteRunning(message: TaskMessage, queue: string): () => void {
+    const { timeline, results: redis } = this.#around;
+    const [{ actor }, { task, retries }, id] = [this.#worker, message, recordIdOf(stepIdOf(message)) ?? ''];
+    const beganAtMs = Math.floor(epochMs + timeline.nowMs);
+    const note: AttemptNote = { attempt: 'Begun', id: message.id, task, queue, worker: actor.name, retries, beganAtMs };
+    const expireIn = (ms: number): (() => void) =>
+      timeline.in(ms, redis.actor, 'a note expires', () => redis.change(({ results }) => results.texts.delete(id)));
+    let keep: (() => void) | undefined;
+    const tell = (): void => {
+      keep?.();
+      keep = expireIn(keptMs.Begun);
+      if (redis.isUp) redis.change(({ results }) => void results.store([{ id, text: JSON.stringify(note) }]));
+      stop = timeline.timer(noteTimes.repeatBegunMs, actor, 'notes an attempt', tell);
+    };
+    let stop = timeline.timer(noteTimes.tellBegunAfterMs, actor, 'notes an attempt', tell);
+    return () => {
+      stop();
+      keep?.();
+      if (keep !== undefined) expireIn(noteTimes.batchMs);
+    };
+  }
+
+  /** Does all but acknowledge the message. */
+  async settle(delivery: Delivery, message: TaskMessage, performed: Performed): Promise<void> {
+    const { timeline, chance } = this.#around;
+    const [nowMs, origin] = [Math.floor(epochMs + timeline.nowMs), this.#worker.actor.name];
+    const context = { nowMs, origin, newId: () => uuidBy(chance), arityOf: () => undefined };
+    const outcome = outcomeOf(performed);
+    const native = settle(message, outcome, context);
+    const step = stepEndOf(message, outcome, native, context);
+    const leavings = step === undefined ? native : step.settled(await this.#claim(step.claim));
+    const settler = { settle: (settlement: Settlement) => this.#settle(settlement) };
+    const ports = { settler, chords: this.#chords() } as unknown as PerformPorts;
+    await perform(delivery, message, leavings, { ports, context });
+  }
+
+  async #claim(claim: StepClaim): Promise<ClaimVerdict> {
+    const verdict = await this.#change('claim step', ({ objectless }) => objectless.records.claim(claim));
+    this.#around.sent?.claimed(verdict);
+    return verdict;
+  }
+
+  async #settle({ publications, results: writes }: Settlement): Promise<void> {
+    const [{ broker }, { call, mayDie }] = [this.#around, this.#worker];
+    if (publications.length > 0) {
+      await mayDie();
+      await call(broker, 'publish next', () => publishAs('Worker', broker, publications));
+    }
+    if (writes.length === 0) return;
+    await mayDie();
+    await this.#change('store result', ({ results }) => results.store(writes));
+  }
+
+  #chords(): ChordCounter {
+    const { timeline } = this.#around;
+    const report: ChordCounter['report'] = async (part) => {
+      await this.#worker.mayDie();
+      const answer = await this.#change('report to chord', ({ chords }) => chords.report(part));
+      if (answer !== 'Claimed') return answer === 'Last' ? part.taskId : undefined;
+      await new Promise<void>(
+        (resolve) => void timeline.timer(CLAIMED_CHORD_POLL_MS, this.#worker.actor, 'again', resolve),
+      );
+      return report(part);
+    };
+    return {
+      report,
+      expect: (id, size) => this.#change('expect chord', ({ chords }) => chords.expect(id, size)),
+      entries: (id) => this.#change('read chord', ({ chords }) => chords.entries(id)),
+      nesting: () => Promise.resolve(undefined),
+      finish: (id) => this.#change('finish chord', ({ chords }) => chords.finish(id)),
+    };
+  }
+
+  #change<T>(what: string, operate: (data: RedisData) => T | Promise<T>): Promise<T> {
+    const { results: redis } = this.#around;
+    return this.#worker.call(redis, what, () => redis.change(operate));
+  }
+}
+
+function outcomeOf({ status, text }: Performed): EndOutcome {
+  if (status === 'SUCCESS') return { kind: 'Succeeded', resultText: text as JsonText };
+  if (status === 'REVOKED') return { kind: 'Revoked', reason: 'revoked' };
+  const fields = entries(text) ?? new Map<string, JsonText>();
+  const [type = '', module = ''] = ['exc_type', 'exc_module'].map((key) => decodeString(fields.get(key)));
+  const exception = { type, module, messageText: fields.get('exc_message') ?? nullText };
+  return { kind: 'Failed', exception, traceback: 'tb\n' };
+}
