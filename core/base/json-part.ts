@@ -8,6 +8,8 @@ const longFrom = 512;
 /** Python's encoder gives up long before. */
 const mostLevels = 20_000;
 
+const noEnds: ReadonlyMap<number, number> = new Map();
+
 interface Source {
   readonly text: string;
   /** Where each long list or object ends, by its start. */
@@ -32,7 +34,7 @@ export class JsonPart {
   /** Throws RangeError for a text that is nested too deeply. */
   static of(whole: string): JsonPart {
     const text = whole.trim();
-    return new JsonPart({ text, ends: longEnds(text) }, 0, text.length);
+    return new JsonPart({ text, ends: text.length < longFrom ? noEnds : longEnds(text) }, 0, text.length);
   }
 
   get text(): JsonText {
@@ -61,6 +63,7 @@ export class JsonPart {
   fields(): Map<string, JsonPart> | undefined {
     if (this.#first !== '{') return undefined;
     const fields = new Map<string, JsonPart>();
+    if (this.#end - this.#start === 2) return fields;
     let key: string | undefined;
     for (const part of this.#inner()) {
       if (key !== undefined) fields.set(key, part);

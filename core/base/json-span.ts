@@ -20,9 +20,9 @@ export type Span = readonly [start: number, end: number];
  */
 export function topLevelSpan(text: string, key: string): Span | undefined {
   let found: Span | undefined;
-  walkObject(text, (keyStart, keyEnd, span) => {
+  walkObject(text, (keyStart, keyEnd, start, end) => {
     if (!isKey(text, [keyStart, keyEnd], key)) return true;
-    found = span;
+    found = [start, end];
     return false;
   });
   return found;
@@ -34,7 +34,7 @@ export function topLevelSpan(text: string, key: string): Span | undefined {
  */
 export function entries(text: string): Map<string, JsonText> | undefined {
   const found = new Map<string, JsonText>();
-  const whole = walkObject(text, (keyStart, keyEnd, [start, end]) => {
+  const whole = walkObject(text, (keyStart, keyEnd, start, end) => {
     const key = unquote(text.slice(keyStart, keyEnd));
     if (key === undefined) return false;
     found.set(key, text.slice(start, end) as JsonText);
@@ -103,7 +103,16 @@ export function arrayOf(values: readonly string[]): JsonText {
 
 /** Joins the texts of values into the text of a JSON object, in the order of the map. */
 export function objectOf(values: ReadonlyMap<string, string>): JsonText {
-  return `{${[...values].map(([key, value]) => `${JSON.stringify(key)}:${value}`).join(',')}}` as JsonText;
+  let text = '';
+  for (const [key, value] of values) text += `${text === '' ? '' : ','}${quote(key)}:${value}`;
+  return `{${text}}` as JsonText;
+}
+
+const needsEscapes = /[^ !#-[\]-~]/;
+
+/** The JSON text of a string. Most are names and ids, for which this is three times as fast as `JSON.stringify`. */
+export function quote(value: string): JsonText {
+  return (needsEscapes.test(value) ? JSON.stringify(value) : `"${value}"`) as JsonText;
 }
 
 /** The text of the array `[first, ...rest]`, where `rest` is the text of an array. */
@@ -112,7 +121,7 @@ export function prepend(first: string, rest: JsonText): JsonText {
   return (inner === '' ? `[${first}]` : `[${first},${inner}]`) as JsonText;
 }
 
-type Visit = (keyStart: number, keyEnd: number, value: Span) => boolean;
+type Visit = (keyStart: number, keyEnd: number, start: number, end: number) => boolean;
 
 /**
  * Calls `visit` for each entry until it returns false. Returns true when it has read one complete object to its end.
@@ -143,7 +152,7 @@ function visitEntry(text: string, keyStart: number, visit: Visit): number {
   if (text.charCodeAt(colon) !== COLON) return -1;
   const start = skipSpace(text, colon + 1);
   const end = endOfValue(text, start);
-  return end !== -1 && visit(keyStart, keyEnd, [start, end]) ? end : -1;
+  return end !== -1 && visit(keyStart, keyEnd, start, end) ? end : -1;
 }
 
 function isKey(text: string, [start, end]: Span, key: string): boolean {

@@ -83,7 +83,9 @@ export function recordIdOf(id: string): TaskId | undefined {
 
 /** The first 48 bits of a Workflow's UID: its first twelve hex digits. */
 export function run48Of(uid: string): string {
-  return uid.replaceAll('-', '').slice(0, 12);
+  return uid.indexOf('-') === 8 && uid.indexOf('-', 9) === 13
+    ? uid.slice(0, 8) + uid.slice(9, 13)
+    : uid.replaceAll('-', '').slice(0, 12);
 }
 
 /** The shard of a run, one of 256: the first byte of its UID. It never changes. */

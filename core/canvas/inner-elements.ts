@@ -29,11 +29,23 @@ export function withTasks(element: Element, change: (task: TaskElement) => TaskE
 /** An element and all within it, in the order of the plan. */
 export function elementsIn(element: Element, found: Element[] = []): readonly Element[] {
   found.push(element);
-  withInner(element, (inner) => {
-    elementsIn(inner, found);
-    return inner;
-  });
+  for (const inner of membersOf(element)) elementsIn(inner, found);
+  for (const handler of element.link) elementsIn(handler, found);
+  for (const handler of element.linkError) elementsIn(handler, found);
   return found;
+}
+
+function membersOf(element: Element): readonly Element[] {
+  switch (element.kind) {
+    case 'Task':
+      return [];
+    case 'Chord':
+      return [...element.header, element.body];
+    case 'Map':
+      return [element.each];
+    default:
+      return element.members;
+  }
 }
 
 export function tasksIn(element: Element): readonly TaskElement[] {

@@ -26,8 +26,11 @@ export function isTaskHeader(name: string): boolean {
   return isClientHeader(name) || reprHeaders.some((each) => each === name);
 }
 
+const none: Headers = {};
+
 /** The headers of a canvas with those of one task, which count first. Stamps of both are kept. */
-export function joinedHeaders(ofCanvas: Headers = {}, ofTask: Headers = {}): ReadonlyMap<string, JsonText> {
+export function joinedHeaders(ofCanvas: Headers = none, ofTask: Headers = none): ReadonlyMap<string, JsonText> {
+  if (ofCanvas === none && ofTask === none) return new Map();
   const headers = new Map(Object.entries({ ...ofCanvas, ...ofTask }).filter(([name]) => isTaskHeader(name)));
   if (ofCanvas['stamps'] === undefined || ofTask['stamps'] === undefined) return headers;
   const stamps = new Map([ofCanvas['stamps'], ofTask['stamps']].flatMap((text) => [...(entries(text) ?? [])]));
@@ -39,10 +42,14 @@ export type HeaderFields = Pick<
   'shadow' | 'group' | 'groupIndex' | 'stampedHeaders' | 'stamps' | 'headers' | ReprHeader
 >;
 
+const fieldHeaders = ['shadow', 'group', 'group_index', 'stamped_headers', 'stamps', ...reprHeaders];
+
 /** A client's headers as fields of a message. `ours` count before them, and stand first for readers that search the text. */
 export function headerFields(given: ReadonlyMap<string, JsonText>, ours: ReadonlyMap<string, JsonText>): HeaderFields {
   if (given.size === 0) return { headers: ours };
-  const headers = new Map([...ours, ...[...given].filter(([name]) => !ours.has(name))]);
+  const headers = new Map(ours);
+  for (const [name, text] of given) if (!ours.has(name)) headers.set(name, text);
+  if (!fieldHeaders.some((name) => headers.has(name))) return { headers };
   const take = (name: string, form: RegExp, otherwise: string): JsonText => {
     const text = headers.get(name);
     headers.delete(name);

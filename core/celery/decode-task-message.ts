@@ -121,19 +121,25 @@ const knownHeaders: ReadonlySet<string> = new Set(
 const none: ReadonlyMap<string, JsonText> = new Map();
 
 /**
- * Headers of the user as JSON text. Strings come from the parsed headers; other values are cut from the raw text, so
- * that numbers stay as written.
+ * Headers of the user as JSON text. They come from the parsed headers, unless one may have a number: then they are cut
+ * from the raw text, so that numbers stay as written.
  */
 function customHeaders(raw: string, headers: Json): ReadonlyMap<string, JsonText> {
   const names = Object.keys(headers).filter((name) => !knownHeaders.has(name));
   if (names.length === 0) return none;
-  // The header of a worker-driven step has no numbers, and scanning the text for it took a sixth of a worker's time.
-  if (names.every((name) => typeof headers[name] === 'string' || name === 'arpeggio_canvas')) {
+  if (names.every((name) => hasOnlyStrings(headers[name], 2))) {
     return new Map(names.map((name) => [name, stringifyJson(headers[name])]));
   }
   const span = topLevelSpan(raw, 'headers');
   const all = span === undefined ? undefined : entries(raw.slice(span[0], span[1]));
   return new Map([...(all ?? none)].filter(([name]) => !knownHeaders.has(name)));
+}
+
+function hasOnlyStrings(value: unknown, depth: number): boolean {
+  if (typeof value !== 'object' || value === null) return typeof value === 'string' || typeof value === 'boolean';
+  // JavaScript would move the keys that are numbers to the front.
+  const keepsOrder = Array.isArray(value) || !/^\d/.test(Object.keys(value)[0] ?? '');
+  return depth > 0 && keepsOrder && Object.values(value).every((each) => hasOnlyStrings(each, depth - 1));
 }
 
 function timeLimitOf(value: unknown): TimeLimit {

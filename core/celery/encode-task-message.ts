@@ -1,3 +1,4 @@
+import { quote } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { encodeJsonBase64 } from './base64.ts';
 import { emptyEmbedText, encodeEmbed } from './embed.ts';
@@ -64,8 +65,4 @@ function reprOf(text: JsonText, given: JsonText | undefined): string {
 
 function nullable(value: string | null | undefined): string {
   return value === null || value === undefined ? 'null' : quote(value);
-}
-
-function quote(value: string): string {
-  return JSON.stringify(value);
 }

@@ -1,4 +1,4 @@
-import { elements, entries } from '../base/json-span.ts';
+import { elements, entries, objectOf, quote } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { ok, type Result } from '../base/result.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
@@ -37,10 +37,10 @@ export function encodeSignature(given: Signature): JsonText {
 
 /** The six fields without braces, because a carrier adds a seventh. */
 export function signatureFields(given: Signature): string {
-  const options = [...given.options].map(([key, text]) => `${JSON.stringify(key)}:${text}`).join(',');
+  const type = given.subtaskType === null ? 'null' : quote(given.subtaskType);
   return (
-    `"task":${JSON.stringify(given.task)},"args":${given.argsText},"kwargs":${given.kwargsText},` +
-    `"options":{${options}},"subtask_type":${JSON.stringify(given.subtaskType)},"immutable":${String(given.immutable)}`
+    `"task":${quote(given.task)},"args":${given.argsText},"kwargs":${given.kwargsText},` +
+    `"options":${objectOf(given.options)},"subtask_type":${type},"immutable":${String(given.immutable)}`
   );
 }
 

@@ -58,18 +58,21 @@ function partsOrNone(signature: Signature): readonly Signature[] {
 }
 
 export function withOptions(signature: Signature, options: Iterable<Option>): Signature {
-  return { ...signature, options: new Map([...signature.options, ...options]) };
+  let changed: Map<string, JsonText> | undefined;
+  for (const [name, text] of options) (changed ??= new Map(signature.options)).set(name, text);
+  return changed === undefined ? signature : { ...signature, options: changed };
 }
 
 /** Adds texts to options that are lists. `chain` has the last step first, so what comes later stands before. */
 export function withMore(signature: Signature, lists: Readonly<Record<string, readonly JsonText[]>>): Signature {
-  const changed = Object.entries(lists).flatMap(([name, more]): Option[] => {
-    if (more.length === 0) return [];
+  const changed: Option[] = [];
+  for (const [name, more] of Object.entries(lists)) {
+    if (more.length === 0) continue;
     const own = listOption(signature, name);
     const added = more.filter((each) => name === 'chain' || !own.includes(each));
-    return [[name, arrayOf(name === 'chain' ? [...added, ...own] : [...own, ...added])]];
-  });
-  return changed.length === 0 ? signature : withOptions(signature, changed);
+    changed.push([name, arrayOf(name === 'chain' ? [...added, ...own] : [...own, ...added])]);
+  }
+  return withOptions(signature, changed);
 }
 
 /** Options that say where an element stands in a canvas. All others are the user's, such as `queue`. */

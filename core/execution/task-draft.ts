@@ -23,35 +23,46 @@ export interface Given {
 /** The message of one plain signature. A task without a queue of its own goes where its parent came from. */
 export function draftOf(signature: Signature, { parent, args, context }: Given): TaskMessageDraft {
   const { argsText, kwargsText, immutable, task } = signature;
+  const { embed, group, groupIndex } = linksOf(signature);
+  const { eta, expires, timelimit, shadow } = timesOf(signature, context);
+  const { queue, priority, replyTo } = destinationOf(signature, parent, context);
+  // A prepared signature has its own stamps, shadow and reprs among its headers.
+  const isPrepared = signature.options.has(preparedOption);
+  const headers = headersOf(signature, parent);
   const draft = {
     id: stringOption(signature, 'task_id') ?? context.newId(),
     task,
     argsText: immutable ? argsText : args.reduceRight((rest, each) => prepend(each, rest), argsText),
     kwargsText,
-    ...linksOf(signature),
-    ...timesOf(signature, context),
+    embed,
+    group,
+    groupIndex,
+    eta,
+    expires,
+    timelimit,
+    shadow,
     rootId: parent.rootId,
     parentId: parent.id,
     ignoreResult: ignoresResult(signature, context),
-    stamps: parent.stamps,
-    stampedHeaders: parent.stampedHeaders,
-    headers: headersOf(signature, parent),
-    ...destinationOf(signature, parent, context),
+    stamps: isPrepared ? ('{}' as JsonText) : parent.stamps,
+    stampedHeaders: isPrepared ? nullText : parent.stampedHeaders,
+    headers,
+    queue,
+    priority,
+    replyTo,
     deliveryTag: context.newId(),
     origin: context.origin,
   };
-  if (!signature.options.has(preparedOption)) return draft;
-  // A prepared signature has its own stamps, shadow and reprs among its headers.
-  const { group = null, groupIndex = null } = draft;
-  const fields = headerFields(draft.headers, new Map());
-  return { ...draft, stamps: '{}' as JsonText, stampedHeaders: nullText, ...fields, group, groupIndex };
+  return isPrepared ? Object.assign(draft, headerFields(headers, new Map()), { group, groupIndex }) : draft;
 }
+
+const passedHeaders = [traceparentHeader, tracestateHeader, baggageHeader];
 
 /** What follows a task belongs to the same trace, unless its signature names another. */
 function headersOf(signature: Signature, parent: Given['parent']): ReadonlyMap<string, JsonText> {
   const own = entries(presentOption(signature, 'headers') ?? '{}') ?? new Map<string, JsonText>();
-  if (own.has(traceparentHeader)) return own;
-  const passed = [traceparentHeader, tracestateHeader, baggageHeader].flatMap((name) => {
+  if (own.has(traceparentHeader) || !passedHeaders.some((name) => parent.headers.has(name))) return own;
+  const passed = passedHeaders.flatMap((name) => {
     const text = own.has(name) ? undefined : parent.headers.get(name);
     return text === undefined ? [] : [[name, text] as const];
   });
@@ -63,7 +74,7 @@ function ignoresResult(signature: Signature, { defaultsOf }: SettleContext): boo
   return said === undefined ? defaultsOf?.(signature.task)?.ignoreResult === true : said === 'true';
 }
 
-function linksOf(signature: Signature): Pick<TaskMessageDraft, 'embed' | 'group' | 'groupIndex'> {
+function linksOf(signature: Signature): Required<Pick<TaskMessageDraft, 'embed' | 'group' | 'groupIndex'>> {
   return {
     embed: {
       callbacks: listOption(signature, 'link'),
@@ -80,7 +91,7 @@ function destinationOf(
   signature: Signature,
   parent: Given['parent'],
   context: SettleContext,
-): Pick<TaskMessageDraft, 'queue' | 'priority' | 'replyTo'> {
+): Required<Pick<TaskMessageDraft, 'queue' | 'priority' | 'replyTo'>> {
   return {
     queue: stringOption(signature, 'queue') ?? stringOption(signature, 'routing_key') ?? parent.routingKey,
     priority: numberOption(signature, 'priority') ?? ownPriority(signature, context),
@@ -93,7 +104,7 @@ function ownPriority({ options, task }: Signature, { defaultsOf }: SettleContext
   return celeryPriority(options.has('priority') ? undefined : defaultsOf?.(task)?.priority);
 }
 
-type Times = Pick<TaskMessageDraft, 'eta' | 'expires' | 'timelimit' | 'shadow'>;
+type Times = Required<Pick<TaskMessageDraft, 'eta' | 'expires' | 'timelimit' | 'shadow'>>;
 
 function timesOf(signature: Signature, context: SettleContext): Times {
   const countdown = numberOption(signature, 'countdown');

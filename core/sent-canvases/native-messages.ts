@@ -2,7 +2,7 @@
 // Each step has the ids and headers that the engine gives to a first attempt, so the engine can take the run over at any point.
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
-import { arrayOf, objectOf } from '#core/base/json-span.ts';
+import { arrayOf, objectOf, quote } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import type { TaskId } from '#core/base/task-id.ts';
 import type { Canvas, TaskElement } from '#core/canvas/element.ts';
@@ -133,40 +133,44 @@ function groupSignature(stage: Stage, members: readonly Signature[], body: Signa
 
 function memberSignature(member: StageTask, fields: ResultFields, start: RunStart): Signature {
   const link = member.callbacks.map((each) => encodeSignature(stepSignature(each, {}, start)));
-  const errbacks = member.errbacks.map((each) => encodeSignature(taskSignature(each, each.sent?.id, [], start)));
+  const errbacks = member.errbacks.map((each) => encodeSignature(taskSignature(each, { id: each.sent?.id, headers: new Map() }, start)));
   return withMore(stepSignature(member, fields, start), { link, link_error: errbacks });
 }
 
 function stepSignature({ index, task }: PlannedTask, fields: ResultFields, start: RunStart): Signature {
   const { uid, trace } = start;
   const [encodedId, givenId] = [encodedIdOf(uid, index), task.sent?.id];
-  const headers: (readonly [string, JsonText])[] = [
-    [keyHeader, stringifyJson(`${uid}/${index}/0`)],
-    [canvasHeader, encodeCanvasHeader({ uid, ...fields })],
-  ];
-  if (givenId !== undefined) headers.push([stepIdHeader, encodeStepIdHeader(encodedId, givenId)]);
-  for (const [name, text] of Object.entries(trace?.headersOf(encodedId) ?? {}))
-    headers.push([name, stringifyJson(text)]);
-  const made = taskSignature(task, givenId ?? encodedId, headers, start);
-  return { ...made, options: new Map(made.options).set('ignore_result', 'false' as JsonText) };
+  // Our headers stand first, for readers that search the text of a message.
+  const headers = new Map<string, JsonText>()
+    .set(keyHeader, quote(`${uid}/${index}/0`))
+    .set(canvasHeader, encodeCanvasHeader({ uid, ...fields }));
+  if (givenId !== undefined) headers.set(stepIdHeader, encodeStepIdHeader(encodedId, givenId));
+  for (const [name, text] of Object.entries(trace?.headersOf(encodedId) ?? {})) headers.set(name, quote(text));
+  return taskSignature(task, { id: givenId ?? encodedId, headers, storesResult: true }, start);
 }
 
-function taskSignature(
-  task: TaskElement,
-  id: string | undefined,
-  own: readonly (readonly [string, JsonText])[],
-  start: RunStart,
-): Signature {
-  // Our headers stand first, for readers that search the text of a message.
-  const headers = new Map([...own, ...joinedHeaders(start.canvas.sent?.headers, task.sent?.headers), ...own]);
-  // The sender of a group writes these two.
-  for (const name of ['group', 'group_index']) headers.delete(name);
-  const values = defined({ task_id: id, ...deliveryOptionsOf(task, start), [preparedOption]: true });
-  const options = new Map(Object.entries(values).map(([name, value]) => [name, stringifyJson(value)]));
+interface Identity {
+  readonly id: string | undefined;
+  /** They count before those of the client, which are added to this map. */
+  readonly headers: Map<string, JsonText>;
+  readonly storesResult?: true;
+}
+
+function taskSignature(task: TaskElement, { id, headers, storesResult }: Identity, start: RunStart): Signature {
+  for (const [name, text] of joinedHeaders(start.canvas.sent?.headers, task.sent?.headers)) {
+    // The sender of a group writes its two headers.
+    if (!headers.has(name) && name !== 'group' && name !== 'group_index') headers.set(name, text);
+  }
+  const options = new Map<string, JsonText>();
+  if (id !== undefined) options.set('task_id', quote(id));
+  for (const [name, value] of Object.entries(deliveryOptionsOf(task, start)))
+    if (value !== undefined) options.set(name, typeof value === 'string' ? quote(value) : stringifyJson(value));
+  options.set(preparedOption, 'true' as JsonText);
   if (headers.size > 0) options.set('headers', objectOf(headers));
+  if (storesResult) options.set('ignore_result', 'false' as JsonText);
   // The arguments of a sent canvas never name results, so each is one text.
-  const argsText = arrayOf(task.args as readonly JsonText[]);
-  return signature(task.task, { argsText, kwargsText: task.kwargs as JsonText, immutable: task.immutable, options });
+  const [argsText, kwargsText] = [arrayOf(task.args as readonly JsonText[]), task.kwargs as JsonText];
+  return { task: task.task, argsText, kwargsText, options, subtaskType: null, immutable: task.immutable };
 }
 
 function deliveryOptionsOf(task: TaskElement, { queues, servesHighestFirst }: RunStart) {

@@ -1,7 +1,8 @@
 // The claim by which a worker wins the right to send what follows a step of a worker-driven run. The operator takes a run
 // over by refusing all further claims, so each step is sent either by a worker or by the engine.
-import { elements, entries } from '#core/base/json-span.ts';
+import { elements } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
+import { parsePythonJson } from '#core/base/python-json.ts';
 import { decodeString } from '#core/celery/signature.ts';
 
 /** Marks a message as a step of a worker-driven run. Its value is a `CanvasHeader`. */
@@ -59,8 +60,8 @@ export function encodeCanvasHeader(header: CanvasHeader): JsonText {
 
 /** Undefined for a text that no sender of ours has written. */
 export function decodeCanvasHeader(text: JsonText | undefined): CanvasHeader | undefined {
-  if (text === undefined || entries(text) === undefined) return undefined;
-  const header = JSON.parse(text) as Readonly<Record<keyof CanvasHeader, unknown>>;
+  if (text?.startsWith('{') !== true) return undefined;
+  const header = parsePythonJson(text) as Readonly<Record<keyof CanvasHeader, unknown>>;
   const { uid, resultId = '', children = [] } = header;
   const isValid = typeof uid === 'string' && typeof resultId === 'string' && Array.isArray(children);
   return isValid ? (header as CanvasHeader) : undefined;

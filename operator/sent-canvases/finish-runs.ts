@@ -6,6 +6,7 @@ import { statusOf } from '#core/celery/result-meta.ts';
 import { mayShowCost } from '#core/cost/run-cost.ts';
 import { endText } from '#core/from-celery/canvas-state.ts';
 import { canvasDefaults } from '#core/resources/queue-canvases.ts';
+import { HistorySample } from '#core/sent-canvases/history-sample.ts';
 import {
   encodedIdOf,
   finalSteps,
@@ -14,20 +15,17 @@ import {
   surplusResultIds,
 } from '#core/sent-canvases/run-record.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
+import type { StepObservation } from '#core/sent-canvases/recorded-state.ts';
 import { identityOf, viewOf } from '#core/sent-canvases/stored-status.ts';
 import type { ResultWrite } from '#io/results/result-store.ts';
 import { showsResult } from '../controllers/workflow/workflow-settings.ts';
 import type { EndedWorkflow } from '../history/run-history.ts';
-import { Allowance } from '../objectless/allowance.ts';
 import { maxFinishedOf } from '../objectless/object-places.ts';
 import { successOf } from '../runs/run/conclude.ts';
 import { canvasQueuesOf, readingContextOf, type AuditScope } from './audit-scope.ts';
-import { finishedStatus, observeSteps, SHOWN_BYTES, stateOfRecord, translateRecord } from './recorded-run.ts';
+import { finishedStatus, observeRuns, SHOWN_BYTES, stateOfRecord, translateRecord } from './recorded-run.ts';
 import { reportSteps, traceSteps } from './report-steps.ts';
 import { withStatus } from './take-over.ts';
-
-/** Without PostgreSQL the history keeps only the latest runs, so it gets at most this many successes a second. */
-const HISTORY_PER_SECOND = 100;
 
 export interface Unfinished {
   /** The last results of these runs are not stored yet. */
@@ -44,7 +42,7 @@ interface Conclusion extends EndedWorkflow {
 
 export class RunFinisher {
   readonly #scope: AuditScope;
-  readonly #historyRate = new Allowance(HISTORY_PER_SECOND, HISTORY_PER_SECOND);
+  readonly #sample = new HistorySample();
 
   constructor(scope: AuditScope) {
     this.#scope = scope;
@@ -85,28 +83,26 @@ export class RunFinisher {
     );
   }
 
-  #needsConclusion({ resultBy, isOwed }: RunRecord): boolean {
+  #needsConclusion({ resultBy, isOwed, steps }: RunRecord): boolean {
     const { config, timers } = this.#scope;
-    return (
-      resultBy === 'Operator' || isOwed || config.historyUrl !== undefined || this.#historyRate.take(timers.nowMs())
-    );
+    if (resultBy === 'Operator' || isOwed || config.historyUrl !== undefined) return true;
+    return this.#sample.includes(steps.map(({ queue }) => queue).join(' '), timers.nowMs());
   }
 
   async #conclude(records: readonly RunRecord[]): Promise<ReadonlyMap<string, Conclusion | undefined>> {
     const names = records.map(({ name }) => name);
     const whole = (await this.#scope.store.records.read(names, 'WithMessage')).filter((each) => each !== undefined);
-    const concluding = whole.map(async (record) => [record.name, await this.#conclusionOf(record)] as const);
-    return new Map(await Promise.all(concluding));
+    const seen = await observeRuns(whole, { results: this.#scope.engine.ports.results, maxBytes: SHOWN_BYTES });
+    return new Map(whole.map((record, at) => [record.name, this.#conclusionOf(record, seen[at] ?? [])]));
   }
 
-  async #conclusionOf(record: RunRecord): Promise<Conclusion | undefined> {
+  #conclusionOf(record: RunRecord, seen: readonly StepObservation[]): Conclusion | undefined {
     const { engine, config } = this.#scope;
     const place = readingContextOf(this.#scope);
     const translated = translateRecord(record, place);
     if (translated === undefined) return undefined;
     const { plan } = translated;
     const nowMs = lastClaimAtMs(record);
-    const seen = await observeSteps(record, { results: engine.ports.results, maxBytes: SHOWN_BYTES });
     const state = stateOfRecord({ ...record, owner: 'Finished' }, plan, place, { seen, nowMs });
     const [identity, view] = [identityOf(state.stored), viewOf(state, nowMs)];
     const found = finishedStatus(record, state, config.showResults && showsResult(translated.workflow));

@@ -73,29 +73,43 @@ export interface ResultReading {
 export const SHOWN_BYTES = limits.shownResultBytes + 64 * 1024;
 
 /** What the results and the notes of a run's steps say. Throws what the result store throws. */
-export async function observeSteps(
-  record: RunRecord,
+export async function observeSteps(record: RunRecord, reading: ResultReading): Promise<StepObservation[]> {
+  return (await observeRuns([record], reading))[0] ?? [];
+}
+
+/** The same for several runs, in two calls. */
+export async function observeRuns(
+  records: readonly RunRecord[],
   { results, maxBytes }: ResultReading,
-): Promise<StepObservation[]> {
-  const { uid, steps } = record;
-  if (steps.length === 0) return [];
-  // The copies under the encoded ids go when the run has finished. Until then the client may forget its own.
-  const idOf = (each: RecordedStep): string =>
-    record.owner === 'Finished' ? wireIdOf(uid, each) : encodedIdOf(uid, each.step);
-  const noteIdOf = ({ step }: RecordedStep): string => recordIdOf(encodedIdOf(uid, step)) ?? '';
-  const glances = await results.glance(steps.map(idOf));
+): Promise<StepObservation[][]> {
+  const resultIds = records.flatMap((record) => record.steps.map((each) => resultIdOf(record, each)));
+  if (resultIds.length === 0) return records.map(() => []);
+  const glances = await results.glance(resultIds);
   const ids = [
-    ...steps.filter((_, at) => (glances[at]?.bytes ?? Infinity) <= maxBytes).map(idOf),
-    ...steps.map(noteIdOf),
+    ...resultIds.filter((_, at) => (glances[at]?.bytes ?? Infinity) <= maxBytes),
+    ...records.flatMap((record) => record.steps.map((each) => noteIdOf(record, each))),
   ];
-  const texts = await results.read(ids);
-  const textOf = (id: string): string => texts[ids.indexOf(id)] ?? '';
+  const texts = new Map((await results.read(ids)).map((text, at) => [ids[at], text]));
+  return records.map((record) => observationsOf(record, (id) => texts.get(id) ?? '', maxBytes));
+}
+
+/** The copies under the encoded ids go when the run has finished. Until then the client may forget its own. */
+function resultIdOf({ uid, owner }: RunRecord, step: RecordedStep): string {
+  return owner === 'Finished' ? wireIdOf(uid, step) : encodedIdOf(uid, step.step);
+}
+
+function noteIdOf({ uid }: RunRecord, { step }: RecordedStep): string {
+  return recordIdOf(encodedIdOf(uid, step)) ?? '';
+}
+
+function observationsOf(record: RunRecord, textOf: (id: string) => string, maxBytes: number): StepObservation[] {
+  const { uid, steps } = record;
   return steps.flatMap((each) => {
-    const stored = decodeResultMeta(textOf(idOf(each)));
+    const stored = decodeResultMeta(textOf(resultIdOf(record, each)));
     const result = stored.ok
       ? observeResult(encodedIdOf(uid, each.step), stored.value, { resultBytes: maxBytes })
       : undefined;
-    const note = decodeNote(textOf(noteIdOf(each)));
+    const note = decodeNote(textOf(noteIdOf(record, each)));
     const seen = result === undefined ? [] : [{ ...defined({ worker: note?.worker }), ...result.observation }];
     const hasEnded = seen.some((news) => news.seen === 'Succeeded' || news.seen === 'Failed');
     // A note of an end may be older than the result, and the engine compares the two itself.

@@ -82,29 +82,45 @@ local function renew(key)
   local seconds = redis.call('TTL', key)
   if seconds ~= -2 and seconds < 604800 / 2 then redis.call('EXPIRE', key, 604800) end
 end
-local function unlist(key, index, name)
-  redis.call('SREM', index .. 'attention', name)
-  if redis.call('ZREM', index .. 'driven', name) == 0 then return false end
-  local total, done, owed, backlog = unpack(redis.call('HMGET', key, 'total', 'done', 'owed', 'backlog'))
-  local counts = {bytes = redis.call('HSTRLEN', key, 'message'), total = tonumber(total or 0), done = tonumber(done or 0)}
+local function callWithAll(command, key, values)
+  return #values > 0 and redis.call(command, key, unpack(values)) or {}
+end
+local function recordsNamed(prefix, index, names)
+  local runs = {}
+  for at, run48 in ipairs(callWithAll('HMGET', index .. 'records', names)) do
+    if run48 then runs[#runs + 1] = {name = names[at], key = recordKey(prefix, run48)} end
+  end
+  return runs
+end
+local function unlist(index, runs)
+  local live, names, counts = {}, {}, {bytes = 0, total = 0, done = 0}
+  for at, run in ipairs(runs) do
+    names[at] = run.name
+    if redis.call('ZREM', index .. 'driven', run.name) == 1 then
+      local total, done, owed, backlog = unpack(redis.call('HMGET', run.key, 'total', 'done', 'owed', 'backlog'))
+      counts.bytes = counts.bytes + redis.call('HSTRLEN', run.key, 'message')
+      counts.total, counts.done = counts.total + (total or 0), counts.done + (done or 0)
+      if owed then redis.call('ZREM', index .. 'owed:' .. owed, run.name) end
+      if backlog then redis.call('ZREM', index .. 'backlog', backlog) end
+      live[#live + 1], run.owed = run, owed
+    end
+  end
+  callWithAll('SREM', index .. 'attention', names)
   for field, count in pairs(counts) do
     if count > 0 then redis.call('HINCRBY', index .. 'counts', field, -count) end
   end
-  if owed then redis.call('ZREM', index .. 'owed:' .. owed, name) end
-  if backlog then redis.call('ZREM', index .. 'backlog', backlog) end
-  return owed
+  return live
 end
-local function removeRecord(prefix, index, name)
-  local run48 = redis.call('HGET', index .. 'records', name)
-  if not run48 then return nil end
-  local key = recordKey(prefix, run48)
-  if redis.call('ZREM', index .. 'finished', name) == 0 then unlist(key, index, name) end
-  redis.call('ZREM', index .. 'owed', name)
-  redis.call('HDEL', index .. 'records', name)
-  redis.call('DEL', key)
-  return key
+local function removeRecords(prefix, index, names)
+  local runs, found, keys = recordsNamed(prefix, index, names), {}, {}
+  if callWithAll('ZREM', index .. 'finished', names) ~= #names then unlist(index, runs) end
+  for at, run in ipairs(runs) do found[at], keys[at] = run.name, run.key end
+  callWithAll('ZREM', index .. 'owed', found)
+  callWithAll('HDEL', index .. 'records', found)
+  if #keys > 0 then redis.call('DEL', unpack(keys)) end
+  return runs
 end
-for at = 3, #ARGV do removeRecord(ARGV[1], ARGV[2], ARGV[at]) end
+removeRecords(ARGV[1], ARGV[2], {unpack(ARGV, 3)})
 return #ARGV - 2
 """
 ADD_AND_PUSH_LUA = r"""

@@ -3189,7 +3189,7 @@ local function flag(index, name)
 end
 local function decide(uid, step, outcome, resultKey, isChordMember)
   local key = recordKey(prefix, run48Of(uid))
-  local index, name, total, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'owner', step))
+  local index, name, total, done, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'done', 'owner', step))
   if owner == 'Operator' then
     local owesErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
     return owesErrbacks and 'Granted' or 'TakenOver'
@@ -3207,10 +3207,11 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
     return 'TakenOver'
   end
   now = now or nowMs()
-  redis.call('HSET', key, step, outcome .. ' ' .. now)
+  done = (done or 0) + (outcome == 'Succeeded' and 1 or 0)
+  redis.call('HSET', key, step, outcome .. ' ' .. now, 'done', done)
   if outcome == 'Succeeded' then
     doneByIndex[index] = (doneByIndex[index] or 0) + 1
-    if redis.call('HINCRBY', key, 'done', 1) < tonumber(total) then return 'Granted' end
+    if done < tonumber(total) then return 'Granted' end
   end
   flag(index, name)
   return 'Granted'

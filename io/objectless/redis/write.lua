@@ -22,7 +22,7 @@ end
 local function replaceByTombstone(prefix, name, run48)
   local key = recordKey(prefix, run48)
   local hasSteps, seconds = redis.call('HGET', key, 'total') ~= '0', hasOpenStep(key) and RECORD_SECONDS or 600
-  removeRecord(prefix, index, name)
+  removeRecords(prefix, index, {name})
   if not hasSteps then return end
   redis.call('HSET', key, 'owner', 'Operator')
   redis.call('EXPIRE', key, seconds)

@@ -22,7 +22,7 @@ end
 
 local function decide(uid, step, outcome, resultKey, isChordMember)
   local key = recordKey(prefix, run48Of(uid))
-  local index, name, total, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'owner', step))
+  local index, name, total, done, owner, earlier = unpack(redis.call('HMGET', key, 'index', 'name', 'total', 'done', 'owner', step))
   if owner == 'Operator' then
     -- The takeover takes the result of a claimed failure as proof that its errbacks were sent, so they must be sent first.
     local owesErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
@@ -42,10 +42,11 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
     return 'TakenOver'
   end
   now = now or nowMs()
-  redis.call('HSET', key, step, outcome .. ' ' .. now)
+  done = (done or 0) + (outcome == 'Succeeded' and 1 or 0)
+  redis.call('HSET', key, step, outcome .. ' ' .. now, 'done', done)
   if outcome == 'Succeeded' then
     doneByIndex[index] = (doneByIndex[index] or 0) + 1
-    if redis.call('HINCRBY', key, 'done', 1) < tonumber(total) then return 'Granted' end
+    if done < tonumber(total) then return 'Granted' end
   end
   flag(index, name)
   return 'Granted'

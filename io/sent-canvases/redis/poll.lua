@@ -17,7 +17,7 @@ end
 local function visit(run)
   local text, fields = readRecord(prefix, index, run, false)
   if not text then
-    if #run ~= 12 then removeRecord(prefix, index, run) end
+    if #run ~= 12 then removeRecords(prefix, index, {run}) end
   elseif not isRead[fields.name] and fields.owner ~= 'Finished' then
     isRead[fields.name], records[#records + 1] = true, text
   end

@@ -2,5 +2,5 @@
 -- ARGV: the connection's `resultKeyPrefix`, the beginning of the indexes, then names.
 --include records.lua
 --include unlist.lua
-for at = 3, #ARGV do removeRecord(ARGV[1], ARGV[2], ARGV[at]) end
+removeRecords(ARGV[1], ARGV[2], {unpack(ARGV, 3)})
 return #ARGV - 2
