@@ -20,6 +20,7 @@ from kombu.message import Message
 
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
+from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
 from .channel_probe import ChannelProbe
 from .message_books import MessageBooks, may_be_copy
 
@@ -92,4 +93,7 @@ class RecordBatcher:
 
 
 def _is_plain_first_delivery(message: Message) -> bool:
-    return not (may_be_copy(message) or any(str(name).startswith(OWN_HEADER_PREFIX) for name in message.headers))
+    own = {name for name in message.headers if str(name).startswith(OWN_HEADER_PREFIX)}
+    # The claim at its end, not this record, keeps a step of a worker-driven run from having two successors.
+    is_plain = not own or (CANVAS_HEADER in own and own <= {CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER})
+    return is_plain and not may_be_copy(message)
