@@ -133,7 +133,9 @@ function groupSignature(stage: Stage, members: readonly Signature[], body: Signa
 
 function memberSignature(member: StageTask, fields: ResultFields, start: RunStart): Signature {
   const link = member.callbacks.map((each) => encodeSignature(stepSignature(each, {}, start)));
-  const errbacks = member.errbacks.map((each) => encodeSignature(taskSignature(each, { id: each.sent?.id, headers: new Map() }, start)));
+  const errbacks = member.errbacks.map((each) =>
+    encodeSignature(taskSignature(each, { id: each.sent?.id, headers: new Map() }, start)),
+  );
   return withMore(stepSignature(member, fields, start), { link, link_error: errbacks });
 }
 

@@ -70,6 +70,7 @@ export const rows: readonly Row[] = [
   listsRow,
   leaderRow,
   behindRow,
-  waitingRow,
+  waitingRow('waiting', true),
+  waitingRow('waiting-engine', false),
   liveRow,
 ];

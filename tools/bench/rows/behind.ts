@@ -4,16 +4,19 @@ import { deleteCanvasWorkflows, withCanvasQueue } from '../canvas-queue.ts';
 import { driveClient } from '../celery-peer.ts';
 import { poolQueueInRedis, withCeleryPool, withPeerAsInPool } from '../celery-pool.ts';
 import type { Figure, Row, Values } from '../row.ts';
-import { counted, sized } from '../size.ts';
+import { counted, sized, waitMs } from '../size.ts';
+import { steady } from '../steady.ts';
 
 /** More than the default of `maxRunning`, with and without `workflowAfter`. */
 const usual = 1200;
 /** As in bench_app.py. */
 const withoutWorkers = 'bench-no-workers';
 
+const STEADY_MS = 500;
+
 type Took = { readonly ms: number };
 
-/** Chains for one queue must not hold up those for another. Runs stay behind in Redis, so this row comes late. */
+/** Chains for a pool at zero must not hold up those for another. Runs stay behind in Redis, so this row comes late. */
 export const behindRow: Row = {
   id: 'behind',
   figures: (options) => {
@@ -24,15 +27,23 @@ export const behindRow: Row = {
       better: 'Lower',
       ratioTarget: { times: 0.8, of: ['Celery'] },
     });
-    return [figure('objectless', 'with workflowAfter'), figure('defaults', 'default settings')];
+    return [
+      figure('objectless', 'with workflowAfter'),
+      figure('defaults', 'default settings'),
+      figure('withoutPool', 'with workflowAfter, if that queue has no pool'),
+    ];
   },
   ours: async (bench) => {
     const { api, namespace } = bench;
     await namespace.create('TaskQueue', withoutWorkers, {});
-    const values = await withCeleryPool(bench, async () => ({
-      objectless: await behindMs(bench, 'behind-objectless', { workflowAfter: '1h' }),
-      defaults: await behindMs(bench, 'behind-defaults', {}),
-    }));
+    await namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
+    const values = await withCeleryPool(bench, async () => {
+      const objectless = await behindMs(bench, 'behind-objectless', { workflowAfter: '1h' });
+      const defaults = await behindMs(bench, 'behind-defaults', {});
+      await api.expect('DELETE', `${collectionPath(resources.workerPools, namespace.name)}/${withoutWorkers}`);
+      await steady(bench, waitMs(bench.options, STEADY_MS));
+      return { objectless, defaults, withoutPool: await behindMs(bench, 'behind-engine', { workflowAfter: '1h' }) };
+    });
     await deleteCanvasWorkflows(bench);
     await api.expect('DELETE', `${collectionPath(resources.taskQueues, namespace.name)}/${withoutWorkers}`);
     return values;
@@ -41,7 +52,7 @@ export const behindRow: Row = {
     Celery: (peer) =>
       withPeerAsInPool(peer, async (asInPool): Promise<Values> => {
         const { ms } = await asInPool.drive<Took>('behind', sized(peer.options, usual));
-        return { objectless: ms, defaults: ms };
+        return { objectless: ms, defaults: ms, withoutPool: ms };
       }),
   },
 };

@@ -24,13 +24,22 @@ const STEADY_MS = 1000;
 /** Node returns unused memory after some idle seconds. */
 const QUIET_MS = 10_000;
 
-/** Small runs that only wait. The row empties Redis before and after, so only rows with a new operator may follow it. */
-export const waitingRow: Row = {
-  id: 'waiting',
+/**
+ * Small runs that only wait: for a pool at zero, or in the engine for a queue without a pool. The row empties Redis before
+ * and after, so only rows with a new operator may follow it.
+ */
+export const waitingRow = (id: string, hasPool: boolean): Row => ({
+  id,
   isHeavy: true,
   figures: (options) => {
-    const runs = `${counted(sized(options, usual))} small runs that wait`;
+    const runs = `${counted(sized(options, usual))} small runs that wait ${hasPool ? 'for a pool at zero' : 'for the engine'}`;
     const better = 'Lower';
+    const whole = {
+      key: 'whole',
+      what: `${runs}: new leader started → their queue's status counts all`,
+      unit: 's',
+      better,
+    } as const;
     return [
       {
         ...{ key: 'taken', what: `${runs}: in their queue → all taken`, unit: 's', better },
@@ -42,21 +51,21 @@ export const waitingRow: Row = {
       { key: 'cpu', what: `${runs}: operator, share of one core`, unit: '%', better },
       { key: 'quick', what: `${runs}: chain of 3 beside them, sent → result read`, unit: 'ms', better },
       { key: 'firstChain', what: `${runs}: new leader started → a chain of 3 has ended`, unit: 's', better },
-      { key: 'whole', what: `${runs}: new leader started → their queue's status counts all`, unit: 's', better },
+      ...(hasPool ? [whole] : []),
     ];
   },
   ours: async (bench) => {
     const { api, namespace } = bench;
     await afresh(bench);
     await namespace.create('TaskQueue', withoutWorkers, {});
-    await namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
-    const values = await withChainClient(bench, canvasQueue, (client) => measure(bench, client));
-    for (const resource of [resources.workerPools, resources.taskQueues])
+    if (hasPool) await namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
+    const values = await withChainClient(bench, canvasQueue, (client) => measure(bench, client, hasPool));
+    for (const resource of [...(hasPool ? [resources.workerPools] : []), resources.taskQueues])
       await api.expect('DELETE', `${collectionPath(resource, namespace.name)}/${withoutWorkers}`);
     await afresh(bench);
     return values;
   },
-};
+});
 
 /** A new operator and an empty Redis: a process keeps the memory that it has needed once, and these runs never end. */
 async function afresh({ operators, redis }: Bench): Promise<void> {
@@ -68,19 +77,20 @@ async function afresh({ operators, redis }: Bench): Promise<void> {
 /** Two messages of the Python package. */
 type Samples = { readonly now: string; readonly tomorrow: string };
 
-async function measure(bench: Bench, client: ChainClient): Promise<Values> {
+async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Promise<Values> {
   const { operators, options, redis, redisUrl } = bench;
   const samples = await driveClient<Samples>({ options, redisUrl, queue: withoutWorkers, canvasQueue }, 'samples', []);
   const quickSeconds = (): Promise<number> => sentAndRead(client, { count: 1 }, options);
   const untilDue = (tasks: number): Promise<void> =>
-    until(`${tasks} tasks are due`, patienceMs(options), async () => (await dueIn(bench, withoutWorkers)) === tasks);
+    until(`${tasks} tasks are due`, patienceMs(options), async () => (await dueIn(bench, withoutWorkers)) >= tasks);
   await quickSeconds();
   const before = await atRest(bench);
 
   const runs = sized(options, usual);
   const due = runs - Math.floor(runs / 10);
   const taken = await takenSeconds(bench, runs, (at) => (at % 10 === 9 ? samples.tomorrow : samples.now));
-  await untilDue(due);
+  // The queue's status does not count the runs that wait for capacity in the engine.
+  await untilDue(hasPool ? due : 1);
   const after = await atRest(bench);
   const quick: number[] = [];
   while (quick.length < repeats(options, quickChains)) quick.push((await quickSeconds()) * 1000);
@@ -88,9 +98,21 @@ async function measure(bench: Bench, client: ChainClient): Promise<Values> {
   await operators.end('SIGTERM');
   // With one more, the count that the old leader has left in the status does not pass for that of the new one.
   await redis.lpush(canvasQueue, withNewIds(samples.now));
-  const [firstChain, whole] = await Promise.all([quickSeconds(), secondsOf(untilDue(due + 1)), operators.begin()]);
+  const [firstChain, whole] = await Promise.all([
+    quickSeconds(),
+    secondsOf(untilDue(hasPool ? due + 1 : 1)),
+    operators.begin(),
+  ]);
   const memory = { rss: after.rss - before.rss, redis: after.redis - before.redis };
-  return { taken, ...memory, idleCpu: before.cpu, cpu: after.cpu, quick: median(quick), firstChain, whole };
+  return {
+    taken,
+    ...memory,
+    idleCpu: before.cpu,
+    cpu: after.cpu,
+    quick: median(quick),
+    firstChain,
+    ...(hasPool ? { whole } : {}),
+  };
 }
 
 async function takenSeconds(bench: Bench, runs: number, sampleFor: (at: number) => string): Promise<number> {
