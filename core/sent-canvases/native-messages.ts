@@ -147,7 +147,8 @@ function stepSignature({ index, task }: PlannedTask, fields: ResultFields, start
     .set(keyHeader, quote(`${uid}/${index}/0`))
     .set(canvasHeader, encodeCanvasHeader({ uid, ...fields }));
   if (givenId !== undefined) headers.set(stepIdHeader, encodeStepIdHeader(encodedId, givenId));
-  for (const [name, text] of Object.entries(trace?.headersOf(encodedId) ?? {})) headers.set(name, quote(text));
+  for (const [name, text] of Object.entries(trace?.headersOf(encodedId) ?? {}))
+    if (text !== undefined) headers.set(name, quote(text));
   return taskSignature(task, { id: givenId ?? encodedId, headers, storesResult: true }, start);
 }
 
@@ -159,10 +160,7 @@ interface Identity {
 }
 
 function taskSignature(task: TaskElement, { id, headers, storesResult }: Identity, start: RunStart): Signature {
-  for (const [name, text] of joinedHeaders(start.canvas.sent?.headers, task.sent?.headers)) {
-    // The sender of a group writes its two headers.
-    if (!headers.has(name) && name !== 'group' && name !== 'group_index') headers.set(name, text);
-  }
+  addClientHeaders(headers, task, start.canvas);
   const options = new Map<string, JsonText>();
   if (id !== undefined) options.set('task_id', quote(id));
   for (const [name, value] of Object.entries(deliveryOptionsOf(task, start)))
@@ -173,6 +171,13 @@ function taskSignature(task: TaskElement, { id, headers, storesResult }: Identit
   // The arguments of a sent canvas never name results, so each is one text.
   const [argsText, kwargsText] = [arrayOf(task.args as readonly JsonText[]), task.kwargs as JsonText];
   return { task: task.task, argsText, kwargsText, options, subtaskType: null, immutable: task.immutable };
+}
+
+function addClientHeaders(headers: Map<string, JsonText>, task: TaskElement, canvas: Canvas): void {
+  for (const [name, text] of joinedHeaders(canvas.sent?.headers, task.sent?.headers)) {
+    // The sender of a group writes its two headers.
+    if (!headers.has(name) && name !== 'group' && name !== 'group_index') headers.set(name, text);
+  }
 }
 
 function deliveryOptionsOf(task: TaskElement, { queues, servesHighestFirst }: RunStart) {
