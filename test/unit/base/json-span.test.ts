@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { elements, entries, prepend, topLevelSpan } from '#core/base/json-span.ts';
+import { elements, entries, prepend, topLevelSpan, quote } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 
 function cut(text: string, key: string): string | undefined {
@@ -76,4 +76,9 @@ describe('taking JSON apart', () => {
     { rest: '[]', want: '[1.0]' },
     { rest: ' [ 2, 3 ] ', want: '[1.0,2, 3]' },
   ])('prepends to $rest', ({ rest, want }) => expect(prepend('1.0', rest as JsonText)).toBe(want));
+});
+
+test('a string is quoted as JSON.stringify does it', () => {
+  const texts = [...Array.from({ length: 256 }, (_, code) => `a${String.fromCharCode(code)}b`), '', '\ud800', '😀'];
+  expect(texts.map((text) => quote(text))).toEqual(texts.map((text) => JSON.stringify(text)));
 });

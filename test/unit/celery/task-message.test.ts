@@ -116,3 +116,13 @@ describe('what a stranger sent', () => {
     expect(decodeTaskMessage(raw)).toMatchObject({ ok: false, error: { code } });
   });
 });
+
+test.for(['{"a":["b",true]}', '{"a":[1.0]}', '{"b":"x","1":"y"}', '{"a":{"b":{"c":1.50}}}'])(
+  'the header %s keeps its numbers and the order of its keys',
+  (text) => {
+    const draft = { id: 'a', task: 'add', queue: 'q', deliveryTag: 't', argsText: '[]', kwargsText: '{}' };
+    const raw = encodeTaskMessage({ ...draft, headers: new Map([['own', text]]) } as never);
+    const decoded = decodeTaskMessage(raw);
+    expect(decoded.ok && decoded.value.headers.get('own')).toBe(text);
+  },
+);

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { HistorySample } from '#core/sent-canvases/history-sample.ts';
+
+/** How many of so many successes in one second are recorded. */
+function recorded(sample: HistorySample, second: number, count: number, kind = 'uploads'): number {
+  const times = Array.from({ length: count }, (_, at) => (second + at / count) * 1_000);
+  return times.filter((nowMs) => sample.includes(kind, nowMs)).length;
+}
+
+test.for([
+  { rate: 100, kept: [100, 100, 100] },
+  { rate: 125, kept: [100, 80, 80] },
+  { rate: 5_000, kept: [100, 10, 10] },
+])('of $rate successes a second the history records $kept', ({ rate, kept }) => {
+  const sample = new HistorySample();
+  expect([1, 2, 3].map((second) => recorded(sample, second, rate))).toEqual(kept);
+});
+
+test('a flood hides no rare canvas, and the history is complete again after it', () => {
+  const sample = new HistorySample();
+  recorded(sample, 1, 5_000);
+  recorded(sample, 2, 5_000);
+  expect(recorded(sample, 2, 1, 'invoices')).toBe(1);
+  expect(recorded(sample, 4, 100)).toBe(100);
+});
