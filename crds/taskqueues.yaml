@@ -513,7 +513,7 @@ spec:
                   minimum: 0
                   format: int64
                 conditions:
-                  description: 'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them. TakesCanvases, only with canvases: no bound holds a canvas back.'
+                  description: 'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them. TakesCanvases, only with canvases: no bound holds a canvas back. RedisMemoryAvailable: each Redis of the connection uses less than 80 % of its maxmemory.'
                   maxItems: 16
                   type: array
                   items:

@@ -51,6 +51,7 @@ export interface TermFacts {
   readonly workflows: () => Workflow[];
   /** The live small runs, which are not among those. */
   readonly smallRuns: () => readonly SmallRunCounts[];
+  readonly redisMemory: Pick<ControllerDeps['redisMemory'], 'get'>;
 }
 
 /**
@@ -63,7 +64,7 @@ export async function runTerm(
 ): Promise<void> {
   const { log, reflectors, term, telemetry, share, timers, onTerm } = options;
   const deps = openParts(options);
-  const { connections, engines, objectless } = deps;
+  const { connections, engines, objectless, redisMemory } = deps;
   runJobs(jobs, deps);
   const controllers = setups.map((make) => {
     const setup = make(deps);
@@ -75,7 +76,7 @@ export async function runTerm(
   });
   const loops = new Map(controllers.map(({ setup, running }) => [setup.controller.name, running]));
   const workflows = (): Workflow[] => [...reflectors.workflows.list(), ...objectless.list()];
-  onTerm?.({ loops, share, connections, workflows, smallRuns: () => objectless.smallCounts() });
+  onTerm?.({ loops, share, connections, workflows, redisMemory, smallRuns: () => objectless.smallCounts() });
   if (!term.aborted) await new Promise((resolve) => term.addEventListener('abort', resolve, { once: true }));
   onTerm?.(undefined);
   objectless.close();
@@ -131,6 +132,8 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
     deletedNamespaces: new DeletedNamespaces(),
     brokerFacts: new ConnectionBoard(),
     valueStoreTroubles: new ConnectionBoard(),
+    redisMemory: new ConnectionBoard(),
+    redisMemoryVerdicts: new ConnectionBoard(),
     remembered: new RememberedQueues(),
   };
 }

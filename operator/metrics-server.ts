@@ -1,5 +1,6 @@
 import { setClusterGauges, type SetGauge } from '#core/telemetry/cluster-gauges.ts';
 import { beginSeries, type BeginSeries } from '#core/telemetry/foreseen-series.ts';
+import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
 import { setScheduleGauges } from '#core/telemetry/schedule-gauges.ts';
 import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -79,6 +80,7 @@ function setGauges(
   for (const namespace of new Set(namespaces)) set('arpeggio_operator_namespace', { namespace }, 1);
   beginSeries(objects, begin);
   setClusterGauges({ ...objects, smallRuns: running.smallRuns() }, nowMs(), set);
+  setRedisGauges(objects.taskQueues, (ref) => running.redisMemory.get(ref), set);
   setScheduleGauges(schedules, nowMs(), set);
   setTroubleGauges({ schedules, templates: own(reflectors.workflowTemplates.list()), pools: objects.workerPools }, set);
 }

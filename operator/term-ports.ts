@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { addPastRuns, readPastTimes } from '#io/history/redis/redis-history.ts';
+import { readMemory } from '#io/redis/read-memory.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { OpenConnection } from './connections/connection-state.ts';
 import { openConnection } from './connections/open-connection.ts';
@@ -18,6 +19,8 @@ export interface TermPorts {
   readonly resultsOn: (connection: OpenConnection) => ResultStore;
   readonly pastRuns: RunHistoryOptions['store'];
   readonly readDepths: DepthReader;
+  /** Absent if the servers have no memory to report. */
+  readonly readMemory?: typeof readMemory;
   /** The time between two readings of depths. */
   readonly pollEveryMs: number;
   /** A text that no other operator makes. */
@@ -31,6 +34,7 @@ export const realPorts: TermPorts = {
   resultsOn: resultsOnRedis,
   pastRuns: { add: addPastRuns, times: readPastTimes },
   readDepths: readFromBroker,
+  readMemory,
   // A burst of messages is noticed within this time. One reading costs only about 0.3 ms.
   pollEveryMs: 250,
   newToken: randomUUID,

@@ -155,7 +155,7 @@ redis:
     storageClass: ""
   resources:
     requests: { cpu: 50m, memory: 64Mi }
-    limits: { memory: 512Mi }
+    limits: { memory: 512Mi } # maxmemory is half of it
   nodeSelector: {}
   tolerations: []
 

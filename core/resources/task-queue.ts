@@ -155,7 +155,7 @@ export const taskQueueStatusSchema = z
     conditions: conditionsSchema
       .exactOptional()
       .describe(
-        'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them. TakesCanvases, only with canvases: no bound holds a canvas back.',
+        'Ready: the queue can be used, because its connection works and its routes conflict with no other queue. MessagesKept, only with RabbitMQ: the queue keeps its messages until a worker takes them. TakesCanvases, only with canvases: no bound holds a canvas back. RedisMemoryAvailable: each Redis of the connection uses less than 80 % of its maxmemory.',
       ),
     queueName: z.string().max(253).exactOptional().describe('The name that the queue has in the broker.'),
     connection: z.string().max(253).exactOptional().describe('The connection that the queue uses.'),

@@ -1,6 +1,7 @@
 import { aheadMetrics } from './ahead-metrics.ts';
 import { costMetrics } from './cost-metrics.ts';
 import { keyMetrics } from './key-metrics.ts';
+import { redisMetrics } from './redis-metrics.ts';
 import { scheduleMetrics } from './schedule-metrics.ts';
 import { cacheMetrics } from './cache-metrics.ts';
 
@@ -25,6 +26,7 @@ export const metricLabels = {
   name: 'The name of the object of that kind.',
   cause: 'The cause, as in `kubectl arpeggio why -o json`.',
   connection: 'The name of the connection Secret.',
+  server: 'The host and port of a Redis of the connection.',
   outcome: 'How it ended; see the metric.',
   condition: 'The type of the condition, such as Ready.',
   direction: '`up` or `down`.',
@@ -88,11 +90,7 @@ export const metrics = {
     labels: ['namespace', 'queue', 'condition'],
     help: '1 while a condition of the TaskQueue is True, 0 while it is False. Absent while it is Unknown.',
   },
-  arpeggio_broker_up: {
-    type: 'Gauge',
-    labels: ['namespace', 'connection'],
-    help: '1 while the operator can read the depth of a queue of the connection, else 0.',
-  },
+  ...redisMetrics,
   arpeggio_broker_poll_seconds: {
     type: 'Histogram',
     labels: ['namespace'],

@@ -4,7 +4,7 @@ import { poolTroubles } from './why-pool.ts';
 import { queueTroubles } from './why-queue.ts';
 import { scheduleTroubles, type ScheduleSeen } from './why-schedule.ts';
 import { templateTroubles, type TemplateSeen } from './why-template.ts';
-import type { Identity, Surroundings, Trouble } from './why.ts';
+import type { CauseName, Identity, Surroundings, Trouble } from './why.ts';
 
 /** The objects of one namespace. A list is absent if it could not be read. */
 export interface NamespaceSeen extends Surroundings {
@@ -49,8 +49,9 @@ export function findTroubles(seen: NamespaceSeen): readonly Finding[] {
     of(seen).map((trouble) => ({ ...trouble, kind: kind as ResourceKind })),
   );
   return [...Map.groupBy(all, ({ root }) => root).values()].flatMap((same): Finding[] => {
-    // A TaskQueue knows more of its connection than a pool does.
-    const first = same.find(({ kind, why }) => kind === 'TaskQueue' && why.cause === 'ConnectionNotReady') ?? same[0];
+    // A TaskQueue knows more of its connection than a pool does, and most of all if Redis is full.
+    const ofQueue = (cause: CauseName) => same.find(({ kind, why }) => kind === 'TaskQueue' && why.cause === cause);
+    const first = ofQueue('RedisFull') ?? ofQueue('ConnectionNotReady') ?? same[0];
     if (first === undefined) return [];
     const subjects = new Map(same.map(({ kind, name }) => [`${kind}/${name}`, { kind, name }]));
     subjects.delete(`${first.kind}/${first.name}`);

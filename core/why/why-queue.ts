@@ -43,7 +43,7 @@ export function queueTroubles(queue: QueueSeen, around: Surroundings = {}): read
     cause === undefined ? [] : [troubleOf(cause, rootOf(cause, queue))],
   );
   const named = [...blocked, ...own, ...heldCanvases(queue)];
-  return [...named, ...shownTrouble(queue, named), ...lostMessages(queue), ...missingKeys(queue)];
+  return [...named, ...shownTrouble(queue, named), ...lowMemory(queue), ...lostMessages(queue), ...missingKeys(queue)];
 }
 
 /** What a cause in this queue has in common with those in others. */
@@ -92,6 +92,15 @@ function commandFor(reason: string, queue: QueueSeen): string {
 function rootShown({ spec }: QueueSeen, reason: string, message: string): string | undefined {
   if (ofRedis.has(reason)) return `memory of ${connectionRoot(spec.connection)}`;
   return /WorkerPool \S+ cannot run .*/s.exec(message)?.[0];
+}
+
+function lowMemory(queue: QueueSeen): readonly Trouble[] {
+  const memory = conditionOf(queue, 'RedisMemoryAvailable');
+  if (memory?.status !== 'False') return [];
+  const root = connectionRoot(queue.spec.connection);
+  const why = { sentence: `${root}: ${memory.message}`, command: describeCommand('taskqueues', queue.metadata) };
+  if (memory.reason === 'RedisFull') return [troubleOf({ ...why, cause: 'RedisFull' }, root)];
+  return [{ ...troubleOf({ ...why, cause: 'RedisNearlyFull' }, `memory usage of ${root}`), level: 'Warning' }];
 }
 
 function missingKeys(queue: QueueSeen): readonly Trouble[] {

@@ -49,6 +49,8 @@ export type CauseName =
   | 'KeyLimit'
   | 'EqualCall'
   | 'MaxParked'
+  | 'RedisNearlyFull'
+  | 'RedisFull'
   | 'PoolCannotGrow'
   | 'PoolTooSmall'
   | 'SlotsBusy'

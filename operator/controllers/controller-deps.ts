@@ -1,8 +1,10 @@
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
+import type { ServerMemory } from '#core/connection/redis-memory.ts';
 import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
+import type { Verdict } from '../conditions/condition-list.ts';
 import type { Config } from '../config.ts';
 import type { ConnectionBoard } from '../connections/connection-board.ts';
 import type { ConnectionRegistry } from '../connections/connection-registry.ts';
@@ -49,6 +51,10 @@ export interface ControllerDeps {
   readonly brokerFacts: ConnectionBoard<BrokerFacts>;
   /** Why the store for large values of a connection does not work. */
   readonly valueStoreTroubles: ConnectionBoard<string>;
+  /** The latest memory readings of each connection's Redis servers. */
+  readonly redisMemory: ConnectionBoard<readonly ServerMemory[]>;
+  /** The condition RedisMemoryAvailable of each connection's TaskQueues. */
+  readonly redisMemoryVerdicts: ConnectionBoard<Verdict>;
   /** The engines that drive the runs, one for each connection. */
   readonly engines: EngineRegistry;
   /** Keeps ended runs findable, and estimates when others will end. */

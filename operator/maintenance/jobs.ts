@@ -21,6 +21,7 @@ import { stopUnwantedTasks } from './stop-unwanted-tasks.ts';
 import { storeRevokes } from './store-revokes.ts';
 import { tendLines } from './tend-lines.ts';
 import { unregisterLostDataApi } from './unreachable-data-api.ts';
+import { watchRedisMemory } from './watch-redis-memory.ts';
 
 /** Everything that a leader does in the background. The jobs see each reading in this order, and before the controllers. */
 export const jobs = {
@@ -38,6 +39,7 @@ export const jobs = {
   tendLines,
   countKeyedMessages,
   readQueueFacts,
+  watchRedisMemory,
   checkValueStore,
   deleteStaleValues,
   dropOldDeadLetters,

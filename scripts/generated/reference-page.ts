@@ -18,6 +18,7 @@ import {
   workflowReasons,
   workflowTemplateReasons,
 } from '#core/resources/reasons.ts';
+import { redisMemoryReasons } from '#core/resources/redis-memory-reasons.ts';
 import { takesCanvasesReasons } from '#core/resources/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
 import { oneRunKeys } from '#core/resources/templates/workflow-template.ts';
@@ -34,6 +35,7 @@ export const reasonTables = {
   'TaskQueue, condition Ready': taskQueueReasons,
   'TaskQueue, condition MessagesKept': messagesKeptReasons,
   'TaskQueue, condition TakesCanvases': takesCanvasesReasons,
+  'TaskQueue, condition RedisMemoryAvailable': redisMemoryReasons,
   'TaskQueue, Kubernetes events': taskQueueEventReasons,
   'WorkerPool, condition Ready': workerPoolReadyReasons,
   'WorkerPool, condition ScalingLimited': scalingLimitedReasons,

@@ -21,6 +21,8 @@ function promtool(command: string, name: string, content: object): { status: num
 
 const queue = 'namespace="a",queue="q"';
 const pool = 'namespace="a",pool="p"';
+const connection = 'namespace="a",connection="c"';
+const server = `${connection},server="r:6379"`;
 const schedule = 'namespace="a",schedule="s"';
 
 interface Row {
@@ -51,6 +53,26 @@ const rows: readonly Row[] = [
     fires: { [`arpeggio_queue_condition{${queue},condition="Ready"}`]: '0x100' },
     silent: { [`arpeggio_queue_condition{${queue},condition="MessagesKept"}`]: '0x100' },
     labels: ofQueue,
+  },
+  {
+    alert: 'ArpeggioRedisNearlyFull',
+    fires: {
+      [`arpeggio_redis_memory_used_bytes{${server}}`]: '80x100',
+      [`arpeggio_redis_memory_limit_bytes{${server}}`]: '100x100',
+    },
+    silent: {
+      [`arpeggio_redis_memory_used_bytes{${server}}`]: '79x100',
+      [`arpeggio_redis_memory_limit_bytes{${server}}`]: '100x100',
+      [`arpeggio_redis_memory_used_bytes{${connection},server="without-limit"}`]: '900x100',
+    },
+    labels: { namespace: 'a' },
+  },
+  {
+    alert: 'ArpeggioWritesRefused',
+    // The refusal begins one minute before the alerts are judged.
+    fires: { [`arpeggio_connection_writes_refused{${connection}}`]: '0x88 1x10' },
+    silent: { [`arpeggio_connection_writes_refused{${connection}}`]: '1x88 0x10' },
+    labels: { namespace: 'a' },
   },
   {
     alert: 'ArpeggioTasksWaitLong',
@@ -200,6 +222,26 @@ test('each alert fires when it should, and not beside that', () => {
     }),
   );
   const judged = promtool('test rules', 'tests.yaml', { rule_files: [alertsFile], evaluation_interval: '1m', tests });
+  expect(judged).toEqual({ status: 0, output: expect.stringContaining('SUCCESS') as string });
+});
+
+test.each([
+  ['750x10', 'At the current growth it is full in 12m 30s.'],
+  ['_x10', 'Its memory is not growing.'],
+])('the alert of a nearly full Redis says how much time is left: %s', (seconds, description) => {
+  const series = { used_bytes: '85x10', limit_bytes: '100x10', full_in_seconds: seconds };
+  const input = Object.entries(series).map(([name, values]) => ({
+    series: `arpeggio_redis_memory_${name}{${server}}`,
+    values,
+  }));
+  const summary = 'The Redis at r:6379 of connection c in a uses 85% of its maxmemory.';
+  const expected = {
+    exp_labels: { severity: 'warning', namespace: 'a', connection: 'c', server: 'r:6379' },
+    exp_annotations: { summary, description },
+  };
+  const check = { eval_time: '5m', alertname: 'ArpeggioRedisNearlyFull', exp_alerts: [expected] };
+  const tests = [{ interval: '1m', input_series: input, alert_rule_test: [check] }];
+  const judged = promtool('test rules', 'time-left.yaml', { rule_files: [alertsFile], tests });
   expect(judged).toEqual({ status: 0, output: expect.stringContaining('SUCCESS') as string });
 });
 

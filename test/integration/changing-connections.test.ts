@@ -1,5 +1,6 @@
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readMemory } from '#io/redis/read-memory.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { objectPath, readObject, untilCondition } from '../support/conditions.ts';
 import { startTestOperator } from '../support/operator.ts';
@@ -91,6 +92,27 @@ test('running pods are annotated before a changed Secret replaces them, so that 
   const { annotations } = (await readOld()).metadata;
   await merge(old, { metadata: { finalizers: null } });
   expect(annotations['arpeggio.dev/refreshed-for-connection']).toBe(await wanted());
+});
+
+test('a Redis that fills up is reported from 80 %, with what takes its memory', async () => {
+  const queue = { kind: 'TaskQueue', namespace, name: 'default', type: 'RedisMemoryAvailable' } as const;
+  const untilMemory = (reason: string) => untilCondition(lab.cluster.api, { ...queue, reason, withinMs: 90_000 });
+  expect(await untilMemory('NoMemoryLimit')).toMatchObject({ status: 'Unknown' });
+  await redis.lpush('nobody', ...Array.from({ length: 4_000 }, () => 'x'.repeat(4_000)));
+  const depth = async () => await lab.cluster.api.expect('GET', objectPath('TaskQueue', namespace, 'nobody'));
+  await expect.poll(depth, patiently).toMatchObject({ status: { waiting: 4_000 } });
+  const { usedBytes = 0 } = await readMemory(redis);
+  await redis.config('SET', 'maxmemory', Math.round(usedBytes / 0.88));
+  const { status, message } = await untilMemory('RedisNearlyFull');
+  expect(status).toBe('False');
+  expect(message).toMatch(/uses \d\d % of its maxmemory .* about 1\d MiB for 4000 waiting tasks in queue nobody/);
+  expect(message).toContain('Raise maxmemory, or pause the senders');
+
+  await redis.config('SET', 'maxmemory', '1');
+  await expect(redis.set('refused', '')).rejects.toThrow('OOM');
+  expect((await readMemory(redis)).oomErrors).toBeGreaterThan(0);
+  await redis.config('SET', 'maxmemory', '0');
+  await redis.del('nobody');
 });
 
 test('a Redis that may evict is warned of, and again when it has evicted; its queues stay ready', async () => {

@@ -231,6 +231,19 @@ describe('rendering', () => {
     expect(one).not.toEqual(unnamed);
   });
 
+  test.each([
+    { limit: undefined, maxmemory: 256 * 1024 ** 2 },
+    { limit: '1.5Gi', maxmemory: 768 * 1024 ** 2 },
+    { limit: '2G', maxmemory: 1e9 },
+    { limit: '3000000000', maxmemory: 1.5e9 },
+    { limit: '4e9', maxmemory: 2e9 },
+    { limit: 'null', maxmemory: undefined },
+  ])('gives the bundled Redis half of its limit $limit as maxmemory', async ({ limit, maxmemory }) => {
+    const values = limit === undefined ? [] : [`redis.resources.limits.memory=${limit}`];
+    const text = JSON.stringify(await rendered(...redisValues, ...values));
+    expect(/\\nmaxmemory (\d+)\\n/.exec(text)?.[1]).toBe(maxmemory?.toString());
+  });
+
   test("gives the data API another port, the node's network and a budget", async () => {
     const manifests = await rendered('dataApi.port=10250', 'dataApi.hostNetwork=true', 'dataApi.replicas=2');
     const text = JSON.stringify(manifests.filter(({ metadata }) => metadata.name === 'arpeggio-data-api'));

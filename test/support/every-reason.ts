@@ -37,6 +37,7 @@ const notFalse: Readonly<Record<string, Partial<Record<Condition['status'], stri
   },
   'TaskQueue MessagesKept': { True: 'Kept', Unknown: 'NoManagement ManagementUnavailable' },
   'TaskQueue TakesCanvases': { True: 'NoneHeld' },
+  'TaskQueue RedisMemoryAvailable': { True: 'MemoryAvailable', Unknown: 'NoMemoryLimit MemoryLimitUnknown' },
   'WorkerPool Ready': { True: 'Ready ScaledToZero Paused PartlyStuck' },
   'WorkerPool ScalingLimited': { True: 'TooManyReplicas TooFewReplicas' },
   'WorkerPool PodsSchedulable': { True: 'AllScheduled NoPods' },

@@ -15,6 +15,23 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "TaskQueue {{ $labels.queue }} in {{ $labels.namespace }} cannot be used."
+      - alert: ArpeggioRedisNearlyFull
+        expr: >-
+          max by (namespace, connection, server) (arpeggio_redis_memory_used_bytes / arpeggio_redis_memory_limit_bytes) >= 0.8
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "The Redis at {{ $labels.server }} of connection {{ $labels.connection }} in {{ $labels.namespace }} uses {{ $value | humanizePercentage }} of its maxmemory."
+          description: >-
+            {{ with printf "min(arpeggio_redis_memory_full_in_seconds{namespace=%q,connection=%q,server=%q})" $labels.namespace $labels.connection $labels.server | query -}}
+            At the current growth it is full in {{ . | first | value | humanizeDuration }}.
+            {{- else }}Its memory is not growing.{{ end }}
+      - alert: ArpeggioWritesRefused
+        expr: max by (namespace, connection) (arpeggio_connection_writes_refused) == 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "A server of connection {{ $labels.connection }} in {{ $labels.namespace }} refuses writes, so clients cannot send tasks."
       - alert: ArpeggioTasksWaitLong
         expr: >-
           max by (namespace, queue) (arpeggio_queue_oldest_age_seconds) > 3600

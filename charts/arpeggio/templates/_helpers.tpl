@@ -191,6 +191,21 @@ dir /data
 appendonly yes
 appendfsync everysec
 maxmemory-policy noeviction
+{{- with .memoryLimit }}
+{{- /* The other half is for fragmentation, client buffers, and the pages that are copied during a rewrite of the append-only file. */}}
+maxmemory {{ div (include "arpeggio.quantityBytes" . | int64) 2 }}
+{{- end }}
+{{- end -}}
+
+{{- /* The bytes of a Kubernetes quantity, such as 512Mi, 1.5G or 1e9. */ -}}
+{{- define "arpeggio.quantityBytes" -}}
+{{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 -}}
+{{- $number := regexFind "^[+]?[0-9.]+([eE][-+]?[0-9]+)?" (toString .) -}}
+{{- $unit := trimPrefix $number (toString .) -}}
+{{- if not (and $number (hasKey $units $unit)) -}}
+{{- fail (printf "redis.resources.limits.memory is %v: write a quantity such as 512Mi or 2Gi" .) -}}
+{{- end -}}
+{{- mulf (float64 $number) (get $units $unit) | int64 -}}
 {{- end -}}
 
 {{- /* Each namespace has a virtual host of its name, and the same account as in the bundled Redis. */ -}}

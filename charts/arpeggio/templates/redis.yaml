@@ -2,7 +2,7 @@
 {{- $root := . }}
 {{- $name := printf "%s-redis" (include "arpeggio.fullname" .) }}
 {{- $password := include "arpeggio.serverPassword" . }}
-{{- $conf := include "arpeggio.redisConf" (dict "password" $password "namespaces" .Values.redis.connectionNamespaces) }}
+{{- $conf := include "arpeggio.redisConf" (dict "password" $password "namespaces" .Values.redis.connectionNamespaces "memoryLimit" (dig "limits" "memory" "" (.Values.redis.resources | default dict))) }}
 # FOR TRYING OUT ONLY: one copy, no backup, no TLS.
 apiVersion: v1
 kind: Secret

@@ -4,7 +4,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 
 export interface Finding extends Why {
   readonly about: string;
-  /** Unknown: the caller may not see it. Note: it is worth knowing, and nothing is broken. */
+  /** Unknown: the caller may not see it, or a server does not report it. Note: it is worth knowing, and nothing is broken. */
   readonly state: 'Good' | 'Bad' | 'Unknown' | 'Note';
   /** The other objects that suffer from the same cause. */
   readonly affects?: readonly string[];

@@ -9,7 +9,7 @@ import { hasEnded } from '#core/why/has-ended.ts';
 import { runSeenOf } from '#core/why/run-troubles.ts';
 import { findTroubles, type Finding as Found, type Subject } from '#core/why/troubles.ts';
 import { whyWorkflow } from '#core/why/why-workflow.ts';
-import { counted } from '#core/why/why.ts';
+import { conditionOf, counted } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isSet, type Call } from '../call.ts';
@@ -54,9 +54,19 @@ export async function objectFindings(call: Call): Promise<readonly Finding[]> {
     const runs = workflows(namespace)?.map((workflow) => runSeenOf(workflow, around));
     const seen = { ...around, runs, schedules: schedules(namespace), templates: templates(namespace) };
     const all = withFailedRuns(findTroubles(seen), workflows(namespace)?.flatMap(failureOf) ?? [], Date.now());
-    return fewFailures(all).map((each) => findingOf(each, isSet(call, 'allNamespaces') ? ` in ${namespace}` : ''));
+    const place = isSet(call, 'allNamespaces') ? ` in ${namespace}` : '';
+    return [...fewFailures(all).map((each) => findingOf(each, place)), ...unknownMemoryLimits(around.queues, place)];
   });
   return [...unread.toSorted((a, b) => a.about.localeCompare(b.about)), ...found];
+}
+
+/** The connections for which no warning comes before their Redis is full. */
+function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, place: string): readonly Finding[] {
+  return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, [queue]]): Finding[] => {
+    const memory = queue && conditionOf(queue, 'RedisMemoryAvailable');
+    if (memory?.status !== 'Unknown') return [];
+    return [{ about: `connection ${connection}${place}`, state: 'Unknown', sentence: memory.message }];
+  });
 }
 
 /** Nothing unless the run has failed, and nobody has asked to run it again. */

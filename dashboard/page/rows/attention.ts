@@ -48,7 +48,8 @@ export function attentionOf(known: Known, nowMs: number): readonly Attention[] {
       schedules: schedulesIn.get(namespace),
       templates: templatesIn.get(namespace),
     };
-    const found = findTroubles(seen).filter(({ level }) => level !== 'Warning');
+    // Unlike other warnings, this one becomes an outage if nobody acts.
+    const found = findTroubles(seen).filter(({ level, why }) => level !== 'Warning' || why.cause === 'RedisNearlyFull');
     const named = new Map(rows.map((row) => [row.name, row]));
     return withFailedRuns(found, rows.filter(hasFailed).map(outcomeOf), nowMs).map((finding) => {
       const run = finding.kind === 'Workflow' ? named.get(finding.name) : undefined;

@@ -29,6 +29,7 @@ export function withoutOutdated({ spec, status }: TaskQueue, state: ConnectionSt
   const isOutdated: Readonly<Record<string, boolean>> = {
     MessagesKept: state.state === 'Ready' && !state.connection.broker.traits.mayDropWaiting,
     TakesCanvases: spec.canvases === undefined,
+    RedisMemoryAvailable: state.state === 'Failed',
   };
   return (status?.conditions ?? []).filter(({ type }) => isOutdated[type] !== true);
 }

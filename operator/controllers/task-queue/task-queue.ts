@@ -110,7 +110,8 @@ function statusOf(
     nowMs: nowMs(),
   });
   const takes = judgeTakesCanvases(queue.spec, hold, numbers.waiting);
-  const verdicts = [verdict, messagesKeptOf(queue, state, facts), takes].filter((each) => each !== undefined);
+  const memory = deps.redisMemoryVerdicts.get(ref);
+  const verdicts = [verdict, messagesKeptOf(queue, state, facts), takes, memory].filter((each) => each !== undefined);
   const conditions = buildConditions(withoutOutdated(queue, state), verdicts, judgedAt);
   return {
     observedGeneration: generation,

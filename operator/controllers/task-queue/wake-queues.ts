@@ -25,6 +25,7 @@ export function wakeQueues(
     () => groups.close(),
     deps.canvasHolds.subscribe((key) => running.enqueue(key)),
     brokerFacts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
+    deps.redisMemoryVerdicts.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     valueStoreTroubles.subscribe((ref) => enqueueOfConnection(deps, running, ref)),
     reflectors.taskQueues.subscribe(({ key, object, previous }) => {
       running.enqueue(key);

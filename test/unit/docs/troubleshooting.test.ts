@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { beatSendingReasons } from '#core/resources/beat-sending-reasons.ts';
 import * as reasons from '#core/resources/reasons.ts';
+import { redisMemoryReasons } from '#core/resources/redis-memory-reasons.ts';
 import { takesCanvasesReasons } from '#core/resources/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
 import { lostWith } from '#core/workflow/decide/observe-meta.ts';
@@ -28,6 +29,7 @@ describe('the troubleshooting pages', () => {
     ['queues', 'Condition `Ready`', reasons.taskQueueReasons],
     ['queues', 'Condition `MessagesKept`', reasons.messagesKeptReasons],
     ['queues', 'Condition `TakesCanvases`', takesCanvasesReasons],
+    ['queues', 'Condition `RedisMemoryAvailable`', redisMemoryReasons],
     ['queues', 'Events', reasons.taskQueueEventReasons],
     ['pools', 'Condition `Ready`', reasons.workerPoolReadyReasons],
     ['pools', 'Condition `ScalingLimited`', reasons.scalingLimitedReasons],

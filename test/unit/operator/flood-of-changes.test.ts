@@ -47,6 +47,7 @@ async function aCluster(waiting = 0) {
       canvasHolds: silent,
       objectless: noObjectlessRuns(reflectors.workflows),
     },
+    redisMemoryVerdicts: silent,
     runCosts: { shownOf: () => undefined },
     connections: { subscribe, get: () => ({ state: 'Opening' }), listReady: () => [] },
     engines: { engines: () => [], onOpen: () => undefined, reroute: () => 0, keepOnly: () => undefined },

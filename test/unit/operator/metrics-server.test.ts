@@ -35,6 +35,7 @@ async function openWith(reflectors: object, share = allNamespaces): Promise<Prom
       loops: new Map(),
       workflows: () => [],
       smallRuns: () => [],
+      redisMemory: { get: () => undefined },
       share,
       connections: { listReady: () => [], namespaces: () => new Set<string>() },
     }),

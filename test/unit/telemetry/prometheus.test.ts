@@ -191,10 +191,14 @@ describe('the metrics', () => {
     const names = new Set(series.flatMap((line) => [...line.matchAll(/(\w+)="/g)].map(([, name = '']) => name)));
     expect([...names].filter((name) => name !== 'le' && !(name in metricLabels))).toEqual([]);
     const seen = new Set(series.map((line) => line.replace(/(_bucket|_sum|_count)?[{ ].*/, '')));
-    // Only the program itself knows its namespaces and the sizes of its queues.
+    // Only the program itself knows its namespaces, its connections and the sizes of its queues.
     expect(Object.keys(metrics).filter((name) => !seen.has(name))).toEqual([
       'arpeggio_operator_namespace',
       'arpeggio_queue_workers',
+      'arpeggio_redis_memory_used_bytes',
+      'arpeggio_redis_memory_limit_bytes',
+      'arpeggio_redis_memory_full_in_seconds',
+      'arpeggio_connection_writes_refused',
       'arpeggio_workqueue_depth',
       'arpeggio_workqueue_oldest_seconds',
     ]);

@@ -21,6 +21,7 @@ const harmless: Readonly<Record<string, string>> = {
   'TaskQueue Ready': 'Ready',
   'TaskQueue MessagesKept': 'Kept NoManagement ManagementUnavailable',
   'TaskQueue TakesCanvases': 'NoneHeld',
+  'TaskQueue RedisMemoryAvailable': 'MemoryAvailable NoMemoryLimit MemoryLimitUnknown',
   'WorkerPool Ready': 'Ready ScaledToZero Progressing',
   // A depth is unknown only while the connection is broken, which the condition Ready says.
   'WorkerPool ScalingLimited': 'WithinBounds TooFewReplicas NotAutoscaled UnknownDepth',

@@ -1,0 +1,13 @@
+/** Reasons of a TaskQueue's condition RedisMemoryAvailable. With two servers, the one that is worse off gives the reason. */
+export const redisMemoryReasons = {
+  MemoryAvailable: 'Each Redis of the connection uses less than 80 % of its maxmemory.',
+  RedisNearlyFull:
+    'A Redis of the connection has reached 80 % of its maxmemory. The message has the time left at the current growth, and what takes the memory.',
+  RedisFull:
+    'A Redis of the connection refuses writes for lack of memory, or has done so within the last 30 s. The message says what takes the memory.',
+  NoMemoryLimit:
+    'Unknown: a Redis of the connection has no maxmemory, so it grows until its host or container kills it.',
+  MemoryLimitUnknown: 'Unknown: a Redis of the connection does not report its maxmemory.',
+} as const;
+
+export type RedisMemoryReason = keyof typeof redisMemoryReasons;

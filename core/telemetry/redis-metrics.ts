@@ -1,0 +1,28 @@
+/** The metrics of the servers of connections: a part of the table in `metrics.ts`. */
+export const redisMetrics = {
+  arpeggio_broker_up: {
+    type: 'Gauge',
+    labels: ['namespace', 'connection'],
+    help: '1 while the operator can read the depth of a queue of the connection, else 0.',
+  },
+  arpeggio_redis_memory_used_bytes: {
+    type: 'Gauge',
+    labels: ['namespace', 'connection', 'server'],
+    help: 'The memory of the whole server that counts towards its `maxmemory`. Read every 10 s.',
+  },
+  arpeggio_redis_memory_limit_bytes: {
+    type: 'Gauge',
+    labels: ['namespace', 'connection', 'server'],
+    help: 'The `maxmemory` of the server. Absent if it has none, or does not report it.',
+  },
+  arpeggio_redis_memory_full_in_seconds: {
+    type: 'Gauge',
+    labels: ['namespace', 'connection', 'server'],
+    help: 'The time until the server reaches its `maxmemory` at the current growth. Absent while its memory does not grow, or the limit is unknown.',
+  },
+  arpeggio_connection_writes_refused: {
+    type: 'Gauge',
+    labels: ['namespace', 'connection'],
+    help: '1 while a TaskQueue of the connection has the reason `WritesRefused` or `RedisFull`, else 0.',
+  },
+} as const;

@@ -1,0 +1,128 @@
+/** The condition RedisMemoryAvailable, which all TaskQueues of a connection share, and when its message is renewed. */
+
+import { isMemoryLow, WARNING_RATIO, type MemoryState, type ServerMemory } from '#core/connection/redis-memory.ts';
+import type { RedisMemoryReason } from '#core/resources/redis-memory-reasons.ts';
+import type { Verdict } from './condition-list.ts';
+
+/** Data of the connection whose size is known. */
+export interface MemoryConsumer {
+  readonly server: string;
+  /** Such as `the logs of tasks`. */
+  readonly what: string;
+  readonly bytes: number;
+  /** How a user frees this memory, if that is possible at once. */
+  readonly remedy?: string;
+}
+
+/** The figures that a message was made from, and when. */
+export interface ReportedMemory {
+  readonly servers: readonly ServerMemory[];
+  readonly atMs: number;
+}
+
+/** The worst first. */
+const statuses: Readonly<Record<RedisMemoryReason, Verdict['status']>> = {
+  RedisFull: 'False',
+  RedisNearlyFull: 'False',
+  NoMemoryLimit: 'Unknown',
+  MemoryLimitUnknown: 'Unknown',
+  MemoryAvailable: 'True',
+};
+
+const MIN_RENEWAL_MS = 60_000;
+const MAX_RENEWAL_MS = 15 * 60_000;
+const RENEWAL_STEP_RATIO = 0.02;
+const MAX_CONSUMERS = 4;
+const MIN_CONSUMER_RATIO = 0.02;
+
+/**
+ * Whether the message has to be made again. Each new message is a status write for every TaskQueue of the connection.
+ * So figures that merely move are renewed once a minute at most, and only if they have moved noticeably.
+ */
+export function isReportOutdated(reported: ReportedMemory, servers: readonly ServerMemory[], nowMs: number): boolean {
+  const ageMs = nowMs - reported.atMs;
+  return servers.some(({ state }, index) => {
+    const before = reported.servers[index]?.state;
+    if (before?.reason !== state.reason || before.limitBytes !== state.limitBytes) return true;
+    if (!isMemoryLow(state.reason)) return false;
+    const hasFirstEstimate = before.secondsUntilFull === undefined && state.secondsUntilFull !== undefined;
+    return hasFirstEstimate || ageMs >= MAX_RENEWAL_MS || (ageMs >= MIN_RENEWAL_MS && hasMoved(before, state));
+  });
+}
+
+function hasMoved(before: MemoryState, after: MemoryState): boolean {
+  if (Math.abs(ratioOf(after) - ratioOf(before)) >= RENEWAL_STEP_RATIO) return true;
+  const [was, is] = [before.secondsUntilFull ?? Infinity, after.secondsUntilFull ?? Infinity];
+  return after.reason === 'RedisNearlyFull' && Math.max(was, is) > 2 * Math.min(was, is);
+}
+
+export function judgeRedisMemory(servers: readonly ServerMemory[], consumers: readonly MemoryConsumer[]): Verdict {
+  const ranks = Object.keys(statuses);
+  const sorted = servers.toSorted((a, b) => ranks.indexOf(a.state.reason) - ranks.indexOf(b.state.reason));
+  const reason = sorted[0]?.state.reason ?? 'MemoryLimitUnknown';
+  const message = sorted
+    .filter(({ state }) => statuses[state.reason] === statuses[reason])
+    .map((each) => `the Redis at ${each.server} ${describe(each, consumers)}`)
+    .join('; ');
+  return { type: 'RedisMemoryAvailable', status: statuses[reason], reason, message };
+}
+
+function describe({ server, state }: ServerMemory, consumers: readonly MemoryConsumer[]): string {
+  const { reason, limitBytes = 0, usedBytes = Infinity } = state;
+  if (reason === 'NoMemoryLimit')
+    return 'has no maxmemory, so it is unknown when it will be full, and it is killed when it is: set maxmemory';
+  if (reason === 'MemoryLimitUnknown')
+    return "does not report its maxmemory, so it is unknown when it will be full: set an alert in the service's own monitoring";
+  const limit = `its maxmemory of ${bytesText(limitBytes)}`;
+  if (reason === 'MemoryAvailable') return `uses less than ${WARNING_RATIO * 100} % of ${limit}`;
+  const usage =
+    reason === 'RedisFull'
+      ? `is full and refuses writes${limitBytes === 0 ? '' : ` at ${limit}`}`
+      : `uses ${Math.floor(ratioOf(state) * 100)} % of ${limit}${forecastText(state.secondsUntilFull)}`;
+  const largest = consumers
+    .filter((each) => each.server === server && each.bytes >= usedBytes * MIN_CONSUMER_RATIO)
+    .toSorted((a, b) => b.bytes - a.bytes)
+    .slice(0, MAX_CONSUMERS);
+  return `${usage}. ${consumersText(largest, usedBytes)}${remediesText(largest, usedBytes)}`;
+}
+
+function forecastText(seconds: number | undefined): string {
+  if (seconds === undefined) return '';
+  if (seconds === Infinity) return ', and is not growing';
+  if (seconds < 90) return ', and at the current growth it is full in about a minute';
+  const [size, unit] = seconds < 5_400 ? [60, 'minutes'] : seconds < 172_800 ? [3_600, 'hours'] : [86_400, 'days'];
+  return `, and at the current growth it is full in about ${Math.round(seconds / size)} ${unit}`;
+}
+
+function consumersText(largest: readonly MemoryConsumer[], usedBytes: number): string {
+  if (largest.length === 0) return '';
+  const parts = largest.map(({ what, bytes }) => `${bytesText(bytes)} for ${what}`);
+  const restBytes = usedBytes - totalBytes(largest);
+  const rest = restBytes < usedBytes * MIN_CONSUMER_RATIO ? [] : [`${bytesText(restBytes)} for results and other data`];
+  return `It needs about ${[...parts, ...rest].join(', ')}. `;
+}
+
+function remediesText(largest: readonly MemoryConsumer[], usedBytes: number): string {
+  const remedies = new Set(largest.flatMap(({ remedy }) => remedy ?? []));
+  if (totalBytes(largest) < usedBytes / 2)
+    remedies.add('store fewer results (ignore_result, a lower result_expires) and delete ended Workflows');
+  return ['Raise maxmemory', ...remedies].join(', or ');
+}
+
+function totalBytes(consumers: readonly MemoryConsumer[]): number {
+  return consumers.reduce((sum, { bytes }) => sum + bytes, 0);
+}
+
+function ratioOf({ usedBytes = 0, limitBytes = 0 }: MemoryState): number {
+  return limitBytes === 0 ? 0 : usedBytes / limitBytes;
+}
+
+function bytesText(bytes: number): string {
+  const units = ['B', 'KiB', 'MiB', 'GiB'];
+  const power = Math.max(
+    0,
+    units.findLastIndex((_unit, index) => bytes >= 1024 ** index),
+  );
+  const value = bytes / 1024 ** power;
+  return `${Number(value.toFixed(value < 10 ? 1 : 0))} ${units[power]}`;
+}

@@ -1,0 +1,83 @@
+/** Estimates what takes the memory of a connection's Redis servers, from keys whose names are known. It scans nothing. */
+
+import { serverText } from '#core/connection/redis-address.ts';
+import { counted } from '#core/why/why.ts';
+import { recordKey } from '#io/attempts/attempt-record.ts';
+import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';
+import { historyKeys } from '#io/history/redis/history-keys.ts';
+import { logKeys } from '#io/logs/kept-logs.ts';
+import { objectlessKey } from '#io/objectless/redis/redis-objectless-store.ts';
+import { estimateKeyBytes } from '#io/redis/read-memory.ts';
+import type { MemoryConsumer } from '../conditions/redis-memory-available.ts';
+import type { DepthReading } from '../depths/depth-reading.ts';
+import type { OpenConnection } from './connection-state.ts';
+
+interface KeyGroup extends Pick<MemoryConsumer, 'what' | 'remedy'> {
+  readonly keys: readonly string[];
+}
+
+/** For each kind of message, only the queues that have the most are measured. */
+const MAX_QUEUES = 10;
+
+/** Whether broker and results are in one Redis server. With RabbitMQ they always are. */
+export function hasOneRedis({ brokerClient, results, brokerRunId, resultsRunId }: OpenConnection): boolean {
+  return brokerClient === results || brokerRunId === resultsRunId;
+}
+
+export async function findMemoryConsumers(
+  connection: OpenConnection,
+  reading: DepthReading | undefined,
+): Promise<readonly MemoryConsumer[]> {
+  const { brokerClient, results, settings } = connection;
+  const resultsServer = serverText(settings.operatorResults);
+  const brokerServer = hasOneRedis(connection) ? resultsServer : serverText(settings.operatorBroker);
+  const ofBroker = reading === undefined ? [] : messageGroups(new BrokerKeys(settings.keyPrefix), reading);
+  const groups = [
+    ...ofBroker.map((group) => ({ ...group, client: brokerClient, server: brokerServer })),
+    ...recordGroups(connection).map((group) => ({ ...group, client: results, server: resultsServer })),
+  ];
+  return Promise.all(
+    groups.map(async ({ client, keys, ...consumer }) => ({ ...consumer, bytes: await estimateKeyBytes(client, keys) })),
+  );
+}
+
+function messageGroups(keys: BrokerKeys, { waiting, lists, schedule, dead }: DepthReading): readonly KeyGroup[] {
+  return [
+    ...longestQueues(waiting).map(([queue, count]) => ({
+      what: `${counted(count, 'waiting task')} in queue ${queue}`,
+      keys: [keys.list(queue), ...(lists?.get(queue) ?? []), `${keys.lines(queue)}texts`],
+      remedy: 'pause the senders until workers have drained the backlog',
+    })),
+    ...longestQueues(schedule?.counts).map(([queue, count]) => ({
+      what: `${counted(count, 'task')} with an eta in queue ${queue}`,
+      keys: [`${keys.schedule}entries:${queue}`, `${keys.schedule}due:${queue}`],
+      remedy: 'drop the scheduled tasks that are no longer needed',
+    })),
+    ...longestQueues(dead).map(([queue, count]) => ({
+      what: `${counted(count, 'dead letter')} of queue ${queue}`,
+      keys: [keys.dead(queue)],
+      remedy: 'drop the dead letters',
+    })),
+  ];
+}
+
+function longestQueues(counts: ReadonlyMap<string, number> = new Map()): readonly (readonly [string, number])[] {
+  const filled = [...counts].filter(([, count]) => count > 0);
+  return filled.toSorted(([, a], [, b]) => b - a).slice(0, MAX_QUEUES);
+}
+
+function recordGroups({ ref, results: client, settings, namespaceUid: uid = '' }: OpenConnection): readonly KeyGroup[] {
+  const [prefix, namespaceUid] = [settings.resultKeyPrefix, uid || ref.namespace];
+  const store = { client, prefix, namespaceUid, connection: ref.name };
+  return [
+    { what: 'the logs of tasks', keys: logKeys.map((key) => prefix + key.replace('{namespace}', ref.namespace)) },
+    { what: 'the record of attempts', keys: [prefix + recordKey] },
+    { what: 'past runs', keys: Object.values(historyKeys(prefix, namespaceUid)) },
+    { what: 'cached results', keys: Object.values(cacheKeys(prefix, namespaceUid)) },
+    {
+      what: 'the records of sent canvases',
+      keys: (['heads', 'specs', 'apart'] as const).map((name) => objectlessKey(store, name)),
+    },
+  ];
+}
