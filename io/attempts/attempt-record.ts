@@ -3,6 +3,7 @@ import { keptMs, noteLimits, type AttemptNote } from '#core/attempts/attempt-not
 import type { NoteBatch } from '#core/attempts/note-batch.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { reserveLua } from '../brokers/lua-scripts.ts';
 import { redisScript } from '../redis/redis-script.ts';
 
 /** What a worker writes at once. */
@@ -21,8 +22,10 @@ export const recordBytesKey = 'arp:record:bytes';
  * ARGV: the batch or nothing, then for each further key a note, when its attempt began, and how long to keep it. Those
  * keys are named and announced like results, so the operator hears of them on its one subscription.
  */
-export const writeNotesScript = `
+export const writeNotesScript = `${reserveLua}
 local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
+-- Runs need these notes to go on, so they may use the reserve. The batch may not: its number shows the gap.
+if #KEYS > 2 and isRedisFull(record) and useReserve(record) then batch = '' end
 for at = 3, #KEYS do
   local note, beganAtMs, keptMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
   local before = redis.call('GET', KEYS[at]) or ''

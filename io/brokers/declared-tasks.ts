@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { declaredNames, readDeclared, type DeclaredOptions } from '#core/from-celery/declared-options.ts';
+import { writeBounded } from '../redis/full-redis.ts';
 import type { BrokerKeys } from './broker-keys.ts';
 import { answered } from './redis/answered.ts';
 import type { AsksWorkers } from './worker-replies.ts';
@@ -82,7 +83,7 @@ export class DeclaredTasks {
     // The apps have asked their routers, so their answers count before what the settings of other workers say.
     const options = merged([JSON.parse(before ?? '{}') as DeclaredOptions, live, ofApps]);
     const text = JSON.stringify(options);
-    if (text !== (before ?? '{}')) await answered(this.#client.set(this.#keys.declared, text));
+    if (text !== (before ?? '{}')) await answered(writeBounded(this.#client, [['SET', this.#keys.declared, text]]));
     const answer = { options, silent: Math.max(0, heard - whole.length) };
     const missing = apps.wanted.filter((app) => !byApp.has(app));
     if (missing.length === 0) return answer;
@@ -100,7 +101,7 @@ export class DeclaredTasks {
       const text = JSON.stringify(options);
       if (app === undefined || stored.get(app) === text) continue;
       stored.set(app, text);
-      await answered(this.#client.hset(key, app, text));
+      await answered(writeBounded(this.#client, [['HSET', key, app, text]]));
     }
     const unwanted = [...stored.keys()].filter((app) => !apps.wanted.includes(app));
     if (unwanted.length > 0) await answered(this.#client.hdel(key, ...unwanted));

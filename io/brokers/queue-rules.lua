@@ -25,7 +25,8 @@ local function countPlaces(places, most, time)
       checked[#checked + 1] = place
     end
   end
-  if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
+  -- A full Redis may refuse this. The same places are then checked again.
+  if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
   return count
 end
 

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { withBoundedWrites, writeBounded } from './full-redis.ts';
 import { redisScript } from './redis-script.ts';
 
 /**
@@ -33,13 +34,15 @@ export interface Claimant {
  * Reports that the place is in use. Claims it again if the claim is gone: Redis lost it, or a namespace that shared the
  * place was deleted. KEYS: the claim, its use. ARGV: namespace, UID.
  */
-const report = redisScript(`
+const report = redisScript(
+  withBoundedWrites(`
 local holder = redis.call('GET', KEYS[1])
 if not holder then redis.call('SET', KEYS[1], ARGV[1]) end
 if not holder or holder == ARGV[1] then redis.call('HSET', KEYS[2], 'uid', ARGV[2]) end
 redis.call('HSET', KEYS[2], 'at', redis.call('TIME')[1])
 return 1
-`);
+`),
+);
 
 /** Returns the UID of the holder if nobody has reported for a time. KEYS: the use. ARGV: seconds. */
 const findAbandoned = redisScript(`
@@ -57,8 +60,11 @@ return 1
  */
 export async function claimDatabase(redis: Redis, prefix: string, namespace: string): Promise<string> {
   const key = claimKey(prefix);
-  if ((await redis.set(key, namespace, 'NX')) === 'OK') return namespace;
-  return (await redis.get(key)) ?? namespace;
+  const [, holder] = await writeBounded(redis, [
+    ['SET', key, namespace, 'NX'],
+    ['GET', key],
+  ]);
+  return String(holder);
 }
 
 export async function reportClaim({ redis, prefix }: ClaimedPlace, { namespace, uid }: Claimant): Promise<void> {

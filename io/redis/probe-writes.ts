@@ -1,6 +1,17 @@
 import type { Redis } from 'ioredis';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
+import { reserveLua } from '../brokers/lua-scripts.ts';
+import { isRedisFull } from './full-redis.ts';
 import { describeRedisFailure, type RedisFailure } from './redis-failure.ts';
+
+export interface RefusedWrites extends RedisFailure {
+  /** The server lacks only memory, so bounded writes go on. */
+  readonly isFull: boolean;
+  /** It is full, and work in progress can still use the reserve (`reserve.lua`). */
+  readonly hasReserve: boolean;
+}
+
+const probeReserve = `${reserveLua}return useReserve(KEYS[1]) and 1 or 0`;
 
 /**
  * Tests whether a connected server accepts writes. The test command would need memory but changes nothing, so it
@@ -10,14 +21,18 @@ import { describeRedisFailure, type RedisFailure } from './redis-failure.ts';
 export async function probeWrites(
   redis: Redis,
   { address, prefix }: { readonly address: RedisAddress; readonly prefix: string },
-): Promise<RedisFailure | undefined> {
+): Promise<RefusedWrites | undefined> {
+  const key = `${prefix}arp:probe`;
   try {
     // This key never exists, so `XX` prevents the write.
-    await redis.set(`${prefix}arp:probe`, '', 'XX');
+    await redis.set(key, '', 'XX');
     return undefined;
   } catch (error) {
     const failure = describeRedisFailure(address, error);
-    if (failure.reason === 'WritesRefused') return failure;
+    if (failure.reason === 'WritesRefused') {
+      const isFull = isRedisFull(error);
+      return { ...failure, isFull, hasReserve: isFull && (await redis.eval(probeReserve, 1, key)) === 1 };
+    }
     // An account without the right to this key can still use the connection.
     if (failure.reason === 'NotPermitted') return undefined;
     throw error;

@@ -10,6 +10,7 @@ import {
   type ConnectionRef,
   type ConnectionState,
   failureOf,
+  hasReserve,
   type OpenConnection,
   type WritesRefusal,
 } from './connection-state.ts';
@@ -187,7 +188,7 @@ export class ConnectionKeeper {
 
   #enter(next: ConnectionState): void {
     if (this.#stopped.signal.aborted) return;
-    const isNews = !isSame(next, this.#state);
+    const isNews = !isSame(next, this.#state) || hasReserve(next) !== hasReserve(this.#state);
     this.#state = next;
     if (!isNews) return;
     const { reason, message } = troubleOf(next) ?? {};

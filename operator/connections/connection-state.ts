@@ -46,6 +46,10 @@ export interface WritesRefusal {
   readonly failure: ConnectionFailure;
   /** True when this is the server that holds runs and results. */
   readonly isHome: boolean;
+  /** True when the only trouble is a full Redis. Workers then start, take messages and acknowledge them. */
+  readonly isFull?: boolean;
+  /** True when each full Redis has reserve left, so that results are stored and runs go on. */
+  readonly hasReserve?: boolean;
   /** True when only `broker.findFailure` reports it. That server may also be away. The broker reconnects by itself. */
   readonly isReportedByBroker?: true;
 }
@@ -83,4 +87,14 @@ export function resultsPlaceOf({ resultsRunId, results, settings }: OpenConnecti
 export function failureOf(state: ConnectionState | undefined): ConnectionFailure | undefined {
   if (state?.state === 'Failed') return state.failure;
   return state?.state === 'Ready' ? state.refusal?.failure : undefined;
+}
+
+/** Whether workers can start on a connection, and be told to rest. A full Redis needs them in order to drain. */
+export function isOpenToWorkers(state: ConnectionState | undefined): boolean {
+  return state?.state === 'Ready' && (state.refusal === undefined || state.refusal.isFull === true);
+}
+
+/** Whether a Redis of the connection is full, and runs can still use its reserve. */
+export function hasReserve(state: ConnectionState): boolean {
+  return state.state === 'Ready' && state.refusal?.hasReserve === true;
 }

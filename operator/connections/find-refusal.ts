@@ -19,8 +19,11 @@ export async function findRefusal({
     broker.findFailure(),
   ]);
   const isHome = ofResults !== undefined;
-  if (ofBroker !== undefined) return { failure: refused(`broker: ${ofBroker.message}`), isHome };
-  if (ofResults !== undefined) return { failure: refused(`results: ${ofResults.message}`), isHome };
+  const refusing = [ofBroker, ofResults].filter((each) => each !== undefined);
+  const isFull = reported === undefined && refusing.every((each) => each.isFull);
+  const facts = { isHome, isFull, hasReserve: isFull && refusing.every((each) => each.hasReserve) };
+  if (ofBroker !== undefined) return { failure: refused(`broker: ${ofBroker.message}`), ...facts };
+  if (ofResults !== undefined) return { failure: refused(`results: ${ofResults.message}`), ...facts };
   return reported && { failure: failureOfSide('broker', reported), isHome, isReportedByBroker: true };
 }
 

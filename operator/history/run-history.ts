@@ -20,6 +20,7 @@ import type {
   readPastTimes,
 } from '#io/history/redis/redis-history.ts';
 import type { KubeClient } from '#io/kube/client.ts';
+import { isRedisFull } from '#io/redis/full-redis.ts';
 import { connectionKeyOf, type ConnectionRef, type ConnectionState } from '../connections/connection-state.ts';
 import { readNamespaceUid } from '../observed/namespace-uids.ts';
 import type { RunDriver } from '../runs/driver/run-driver.ts';
@@ -219,10 +220,13 @@ export class RunHistory {
   }
 }
 
-/** Whether a run should wait with its end until its record can be written. No wait gives an account more rights. */
+/**
+ * Whether a run should wait with its end until its record can be written. No wait gives an account more rights,
+ * and a full Redis needs its runs to end.
+ */
 export function mayHelpToWait(error: unknown, failingForMs: number): boolean {
   const isRefused = error instanceof BrokerUnavailable && (error.isForbidden || error.isRefusal);
-  return !isRefused && failingForMs < GIVE_UP_MS;
+  return !isRefused && !isRedisFull(error) && failingForMs < GIVE_UP_MS;
 }
 
 function digestOf(plan: Plan): string | undefined {

@@ -8,7 +8,10 @@ import { queuesOf } from '../observed/routed-queue.ts';
 import type { RunEngine } from '../runs/run-engine.ts';
 import type { ReadingContext } from './recorded-run.ts';
 
-export interface AuditScope extends Pick<ObjectlessOptions, 'reflectors' | 'history' | 'config' | 'log' | 'timers'> {
+export interface AuditScope extends Pick<
+  ObjectlessOptions,
+  'reflectors' | 'connections' | 'history' | 'config' | 'log' | 'timers'
+> {
   readonly connection: OpenConnection;
   readonly engine: RunEngine;
   readonly store: ObjectlessStore;

@@ -48,10 +48,13 @@ export class RunFinisher {
     this.#scope = scope;
   }
 
-  /** Call it now and then also without records, to drop finished ones. Throws what the stores throw. */
-  async finish(complete: readonly RunRecord[], nowMs: number): Promise<Unfinished> {
+  /**
+   * Call it now and then also without records, to drop finished ones. Until `fullAtMs` a worker may have waited with its
+   * result for memory in Redis. Throws what the stores throw.
+   */
+  async finish(complete: readonly RunRecord[], nowMs: number, fullAtMs: number): Promise<Unfinished> {
     const { store, engine, history } = this.#scope;
-    const { stored = [], waiting = [] } = await this.#byResults(complete, nowMs);
+    const { stored = [], waiting = [] } = await this.#byResults(complete, nowMs, fullAtMs);
     const conclusions = await this.#conclude(stored.filter((record) => this.#needsConclusion(record)));
     const forEngine = stored.filter(({ name, resultBy }) => resultBy === 'Operator' && !conclusions.get(name)?.write);
     const ready = stored.filter((record) => !forEngine.includes(record));
@@ -71,13 +74,14 @@ export class RunFinisher {
     return { waiting, forEngine: [...forEngine, ...frozen] };
   }
 
-  async #byResults(records: readonly RunRecord[], nowMs: number) {
+  async #byResults(records: readonly RunRecord[], nowMs: number, fullAtMs: number) {
     const idsOf = (record: RunRecord): string[] => finalSteps(record).map(({ step }) => encodedIdOf(record.uid, step));
     const ids = records.flatMap(idsOf);
     const glances = ids.length === 0 ? [] : await this.#scope.engine.ports.results.glance(ids);
     const stored = new Set(ids.filter((_, at) => statusOf(glances[at]?.head ?? '') === 'SUCCESS'));
     return Object.groupBy(records, (record) =>
-      idsOf(record).every((id) => stored.has(id)) || nowMs - lastClaimAtMs(record) > RESULT_DEADLINE_MS
+      idsOf(record).every((id) => stored.has(id)) ||
+      nowMs - Math.max(lastClaimAtMs(record), fullAtMs) > RESULT_DEADLINE_MS
         ? 'stored'
         : 'waiting',
     );

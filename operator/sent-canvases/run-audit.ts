@@ -48,6 +48,8 @@ export class RunAudit {
   #hints = new Set<string>();
   #scans = 0;
   #offset = 0;
+  /** When a Redis of the connection was last seen to be full, by the clock of the store. */
+  #fullAtMs = -Infinity;
   #lastPass: Promise<unknown> = Promise.resolve();
   #cancelTimer: (() => void) | undefined;
   #isClosed = false;
@@ -146,6 +148,8 @@ export class RunAudit {
   async #pass(scanCount: number): Promise<void> {
     const poll = await this.#poll(scanCount);
     const { records, nowMs } = poll;
+    const state = this.scope.connections.get(this.scope.connection.ref);
+    if (state.state === 'Ready' && state.refusal?.isFull === true) this.#fullAtMs = nowMs;
     const queues = new Set(queuesOf(this.scope.reflectors, this.scope.connection.ref).map(wireNameOf));
     const isRevoked = (id: string): boolean => this.scope.engine.ports.revoked?.has(id) === true;
     const judged = Map.groupBy(records, (each) =>
@@ -181,7 +185,7 @@ export class RunAudit {
 
   /** Returns the runs that the engine has to conclude. */
   async #finish(complete: readonly RunRecord[], nowMs: number): Promise<readonly RunRecord[]> {
-    const { waiting, forEngine } = await this.#finisher.finish(complete, nowMs);
+    const { waiting, forEngine } = await this.#finisher.finish(complete, nowMs, this.#fullAtMs);
     for (const { name } of waiting) this.hint(name);
     return forEngine;
   }
@@ -202,7 +206,7 @@ export class RunAudit {
 
   async #inspect(records: readonly RunRecord[], nowMs: number): Promise<readonly RunRecord[]> {
     const old = records.filter(({ sentAtMs }) => nowMs - sentAtMs >= INSPECT_AFTER_MS);
-    const stalled = await this.inspector.inspect(old, nowMs);
+    const stalled = await this.inspector.inspect(old, nowMs, this.#fullAtMs);
     void this.inspector.search();
     return stalled;
   }

@@ -62,10 +62,13 @@ export class RunInspector {
     this.#watched.delete(run48Of(uid));
   }
 
-  /** Returns the runs that have stalled. Throws what the result store throws. */
-  async inspect(records: readonly RunRecord[], nowMs: number): Promise<readonly RunRecord[]> {
+  /**
+   * Returns the runs that have stalled. Until `fullAtMs` a worker may have waited with a successor for memory in Redis.
+   * Throws what the result store throws.
+   */
+  async inspect(records: readonly RunRecord[], nowMs: number, fullAtMs: number): Promise<readonly RunRecord[]> {
     if (records.length === 0) return [];
-    const evidence = await this.#read(records, nowMs);
+    const evidence = await this.#read(records, nowMs, fullAtMs);
     const progress: ResultWrite[] = [];
     const stalled = records.filter((record) => {
       const known = this.watchOf(run48Of(record.uid));
@@ -75,7 +78,8 @@ export class RunInspector {
         .map((step) => this.#hasStalled({ record, step, watch }, evidence(record, step), nowMs))
         .includes(true);
     });
-    if (progress.length > 0) await this.#scope.engine.ports.results.store(progress);
+    // The progress of thousands of waiting runs would use up the reserve of a full Redis.
+    if (progress.length > 0 && fullAtMs < nowMs) await this.#scope.engine.ports.results.store(progress);
     return stalled;
   }
 
@@ -173,11 +177,12 @@ export class RunInspector {
   async #read(
     records: readonly RunRecord[],
     nowMs: number,
+    fullAtMs: number,
   ): Promise<(record: RunRecord, step: RecordedStep) => StepEvidence> {
     const { results } = this.#scope.engine.ports;
     const recentNeeds = ({ uid, claims }: RunRecord, { needs }: RecordedStep): readonly string[] =>
       needs.flatMap((step) =>
-        nowMs - (claims.get(step)?.atMs ?? 0) < RESULT_DEADLINE_MS ? encodedIdOf(uid, step) : [],
+        nowMs - Math.max(claims.get(step)?.atMs ?? 0, fullAtMs) < RESULT_DEADLINE_MS ? encodedIdOf(uid, step) : [],
       );
     const ids = records.flatMap((record) => stepsInFlight(record).map(({ step }) => encodedIdOf(record.uid, step)));
     const needed = records.flatMap((record) => stepsInFlight(record).flatMap((step) => recentNeeds(record, step)));

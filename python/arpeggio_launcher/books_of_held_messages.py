@@ -20,6 +20,7 @@ from redis.client import Pipeline
 
 from . import shared_with_operator as shared
 from .early_places import EarlyPlaces
+from .full_redis.refused_calls import write_bounded
 from .pod import Pod
 from .pod_status import log
 from .redis_errors import REDIS_ERRORS
@@ -135,8 +136,9 @@ def open_books(pod: Pod, servers: Servers) -> Books:
     told = None
     while True:
         try:
-            books = Books(client, prefix, pod, client.incr(prefix + shared.STARTS_KEY + pod.uid), json.dumps(about))
-            client.hset(prefix + shared.BOOKS_KEY, books.name, json.dumps(about))
+            (start,) = write_bounded(client, ('INCR', prefix + shared.STARTS_KEY + pod.uid))
+            books = Books(client, prefix, pod, start, json.dumps(about))
+            write_bounded(client, ('HSET', *books.enlisting))
             note_start(client, prefix, pod.uid, books.start)
             return books
         except REDIS_ERRORS as error:

@@ -31,6 +31,7 @@ from .endings.escaped_errors import end_whatever_escapes
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
 from .eta_schedule.entries import EntriesOnRedis
 from .eta_schedule.remote_control import RemoteControl
+from .full_redis import refused_calls
 from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
 from .message_origin import note_origin
@@ -70,6 +71,7 @@ def replacements_for(parts: WorkerParts) -> Iterator[Replacement]:
     yield from _for_sending(parts)
     yield from _for_worker_driven_runs(parts)  # After those for steps, so that its wrappers are called before them.
     yield from _for_changing_servers(parts)
+    yield from _for_a_full_redis(parts)
     if isinstance(parts.intake, RedisIntake):
         yield from _on_redis(parts.intake, parts.pod)
     if isinstance(parts.intake, KeyedIntake):
@@ -190,6 +192,20 @@ def _for_changing_servers(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('redis.connection:Connection.read_response', servers.read_from_redis)
     if parts.servers.is_rabbitmq:
         yield wrap('kombu.transport.pyamqp:Transport.establish_connection', servers.connect_to_rabbitmq)
+
+
+def _for_a_full_redis(parts: WorkerParts) -> Iterator[Replacement]:
+    full = parts.full_redis
+    yield wrap('redis.client:Redis.execute_command', refused_calls.execute_command)
+    yield wrap('redis.client:Redis.register_script', refused_calls.remember_script)
+    yield wrap('redis.client:Pipeline.execute', refused_calls.execute_transaction)
+    for name in ('RedisBackend', 'SentinelBackend'):
+        yield wrap(f'celery.backends.redis:{name}._get_pool', full.pool_of_backend)
+    for name in () if parts.servers.is_rabbitmq else ('Channel', 'SentinelChannel'):
+        yield wrap(f'kombu.transport.redis:{name}._get_pool', full.pool_of_channel)
+    if parts.pod.pool_type == 'prefork':
+        yield wrap('celery.concurrency.asynpool:AsynPool._on_soft_timeout', full.waits.on_soft_timeout)
+        yield wrap('celery.concurrency.asynpool:AsynPool._on_hard_timeout', full.waits.on_hard_timeout)
 
 
 def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:

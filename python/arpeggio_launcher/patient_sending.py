@@ -37,8 +37,7 @@ MOST_REFUSALS = 30
 class PatientSending:
     def __init__(self, books: Books, broker_url: str, leave_after_seconds: float | None) -> None:
         self._books = books
-        # A URL may name several Sentinels.
-        self._own_places = {place_of(Connection(url)) for url in broker_url.split(';')}
+        self._own_places = places_of(broker_url)
         is_rabbitmq = broker_url.lower().startswith('amqp')
         self._leave_after_seconds = (leave_after_seconds or LEAVE_AFTER_SECONDS) if is_rabbitmq else math.inf
         # By queue, when RabbitMQ last failed to take a message that was then left. A success removes the entry.
@@ -107,6 +106,11 @@ class _PatientProducer:
             return _publish_once(self._producer, body, options)  # Celery keeps an event that it cannot send.
         self._has_sent = True
         return self._sending.publish(self._producer, body, options)
+
+
+def places_of(broker_url: str) -> set[tuple[object, ...]]:
+    """A URL may name several Sentinels."""
+    return {place_of(Connection(url)) for url in broker_url.split(';')}
 
 
 def place_of(connection: Connection) -> tuple[object, ...]:

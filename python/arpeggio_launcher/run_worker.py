@@ -103,6 +103,7 @@ def _connect_signals(parts: WorkerParts) -> None:
     signals.worker_init.connect(functools.partial(_find_concerns, parts), weak=False)
     signals.worker_init.connect(functools.partial(_prepare_worker, parts), weak=False)
     signals.worker_init.connect(parts.lease.loading.watch, weak=False)
+    signals.worker_init.connect(parts.full_redis.note_consumer_thread, weak=False)
     signals.celeryd_after_setup.connect(parts.requests.give_to_all_tasks, weak=False)
     if isinstance(parts.intake, RedisIntake):
         signals.celeryd_init.connect(functools.partial(_follow_connections, parts.intake), weak=False)
@@ -160,7 +161,7 @@ def _keep_in_touch(parts: WorkerParts, consumer: Consumer) -> None:
         if parts.pod.acks_late:  # Otherwise nobody would run its tasks again.
             parts.locked_out.give_up_if_due()
         try:
-            if not has_heart or is_shutting_down():
+            if not has_heart or is_shutting_down() or parts.full_redis.waits.is_waiting():
                 parts.lease.renew_if_due()
             parts.lease.renew_if_loaded()
             parts.withdrawals.stop_unreached(consumer)

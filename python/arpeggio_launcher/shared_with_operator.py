@@ -5,6 +5,7 @@ local function ring(bell)
   redis.call('LPUSH', bell, '1')
   redis.call('LTRIM', bell, 0, 64 - 1)
 end
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
 local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
 local function openLines(prefix, queue, rule, time)
   local base, call, format = prefix .. 'arp:lines:' .. queue .. '$', redis.call, string.format
@@ -457,7 +458,7 @@ end
 local function seatDue(mostKeys)
   local limits = most .. ' ' .. digits(every)
   if state.limits ~= limits then
-    call('HDEL', texts, '')
+    allowBoundedWrites(texts)
     call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
     call('DEL', full)
     if every == 0 then call('UNLINK', started) end
@@ -690,7 +691,7 @@ function lines.endSurvivor(name, id, outcome, isUnshared)
   local copy = group.running.mark
   local isAwaited = copy or call('EXISTS', setOf(group.running)) == 1
   if isAwaited and outcome == nil then return true end
-  call('HDEL', texts, '')
+  allowBoundedWrites(texts)
   if copy then
     leaveLine(group.key, copy)
     merge(group.running, copy)
@@ -1101,7 +1102,7 @@ end
 function lines.follow()
   local wanted = sortingText and redis.sha1hex(sortingText)
   if state.sorting ~= wanted then
-    call('HDEL', texts, '')
+    allowBoundedWrites(texts)
     state.sorting = ''
     if call('EXISTS', texts, ended) > 0 then returnSome() end
     if call('EXISTS', texts, ended) > 0 then return false end
@@ -1117,7 +1118,7 @@ function lines.tend(endings, worker)
   local keys = {}
   for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
   local unseen = call('EXISTS', unpack(keys))
-  if unseen > 0 or call('EXISTS', texts, workers, timers, families) > 0 then call('HDEL', texts, '') end
+  if unseen > 0 or call('EXISTS', texts, workers, timers, families) > 0 then allowBoundedWrites(texts) end
   local isSorting = lines.isOpen
   for at, ending in ipairs(endings) do
     local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0
@@ -1367,6 +1368,7 @@ PRIORITY_STEPS = [0,3,6,9]
 
 # Limits
 LEASE_MS = 10000
+KEY_OVERHEAD_BYTES = 100
 KEY_RULES_VERSION = 2
 MOST_DEATHS = 3
 KEPT_STARTS = 100
@@ -1543,7 +1545,25 @@ MOST_TRACEBACKS_OF_KIND = 10
 MOST_NOTES_IN_BATCH = 500
 MOST_WAITING_NOTES = 20000
 WRITE_NOTES_LUA = r"""
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
+local function isRedisFull(key)
+  local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
+  return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
+end
+local function useReserve(key, share)
+  if not isRedisFull(key) then return true end
+  local info = redis.pcall('INFO', 'memory')
+  local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
+  local limit = bytes('maxmemory')
+  local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
+  if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+  allowBoundedWrites(key)
+  return true
+end
+
 local record, bytesKey, batch = KEYS[1], KEYS[2], ARGV[1]
+-- Runs need these notes to go on, so they may use the reserve. The batch may not: its number shows the gap.
+if #KEYS > 2 and isRedisFull(record) and useReserve(record) then batch = '' end
 for at = 3, #KEYS do
   local note, beganAtMs, keptMs = ARGV[at * 3 - 7], tonumber(ARGV[at * 3 - 6]), ARGV[at * 3 - 5]
   local before = redis.call('GET', KEYS[at]) or ''
@@ -1591,7 +1611,7 @@ local function countPlaces(places, most, time)
       checked[#checked + 1] = place
     end
   end
-  if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
+  if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
   return count
 end
 local function nextStart(key, queue, every, time)
@@ -1710,6 +1730,21 @@ local function hasExpired(text, workerNowMs)
   local expiresMs = expires and isoTimeMs(expires)
   return expiresMs and expiresMs < workerNowMs and headersIn(text).expires == expires
 end
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
+local function isRedisFull(key)
+  local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
+  return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
+end
+local function useReserve(key, share)
+  if not isRedisFull(key) then return true end
+  local info = redis.pcall('INFO', 'memory')
+  local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
+  local limit = bytes('maxmemory')
+  local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
+  if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+  allowBoundedWrites(key)
+  return true
+end
 local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
@@ -1721,6 +1756,12 @@ local function serverTime()
   return time
 end
 local function now() return request.now or serverTime()[1] end
+local function callOrAllow(allow, ...)
+  local reply = redis.pcall(...)
+  if type(reply) ~= 'table' or not reply.err then return reply end
+  allow(book)
+  return redis.call(...)
+end
 local function keyOf(message)
   message.key = message.key or prefix .. 'arp:call:' .. message.call
   return message.key
@@ -1879,9 +1920,10 @@ local function refusalOfQueue(queue)
   if starts <= 0 then return {verdict = 'Shut', againMs = againMs} end
 end
 local function isParked(queue) return string.find(redis.call('HGET', rules, queue) or '', '{', 1, true) ~= nil end
+local function admit(key) useReserve(key, 0.5) end
 local taken, mayRun = {}, {verdict = 'Run'}
 local function enter(message, entry)
-  redis.call('HSET', book, message.tag, entry)
+  callOrAllow(admit, 'HSET', book, message.tag, entry)
   redis.call('ZADD', index, now(), message.tag)
   taken[message.queue] = (taken[message.queue] or 0) + 1
 end
@@ -1896,6 +1938,7 @@ end
 local function takeWithCare(message, entry)
   local state = stateIn(redis.call('GET', keyOf(message)))
   local isInBook = redis.call('HEXISTS', book, message.tag) == 1
+  if isInBook then allowBoundedWrites(book) else admit(book) end
   local isRepeated = isInBook and state.isHeld and isOwn(state, message)
   if not isInBook and isParked(message.queue) then return {verdict = 'Park'} end
   if not isRepeated then
@@ -1915,6 +1958,7 @@ local function takeWithCare(message, entry)
   return mayRun
 end
 local function noteLined(message)
+  allowBoundedWrites(book)
   if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
   return mayRun
 end
@@ -1932,6 +1976,21 @@ for queue, count in pairs(taken) do countTaken(rules, queue, count) end
 return cjson.encode(answers)
 """
 FINISH_ON_RABBIT_LUA = r"""
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
+local function isRedisFull(key)
+  local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
+  return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
+end
+local function useReserve(key, share)
+  if not isRedisFull(key) then return true end
+  local info = redis.pcall('INFO', 'memory')
+  local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
+  local limit = bytes('maxmemory')
+  local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
+  if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+  allowBoundedWrites(key)
+  return true
+end
 local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
@@ -1943,6 +2002,12 @@ local function serverTime()
   return time
 end
 local function now() return request.now or serverTime()[1] end
+local function callOrAllow(allow, ...)
+  local reply = redis.pcall(...)
+  if type(reply) ~= 'table' or not reply.err then return reply end
+  allow(book)
+  return redis.call(...)
+end
 local function keyOf(message)
   message.key = message.key or prefix .. 'arp:call:' .. message.call
   return message.key
@@ -2034,7 +2099,7 @@ local AWAITED_SECONDS = 3600
 local function write(message, seconds, ...)
   local digits = string.format('%d', seconds > 0 and seconds or FREE_SECONDS)
   local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. book .. '\n' .. message.tag
-  return redis.call('SET', keyOf(message), text, 'EX', digits, ...)
+  return callOrAllow(allowBoundedWrites, 'SET', keyOf(message), text, 'EX', digits, ...)
 end
 local function noteFinished(message)
   local seconds = message.overSeconds
@@ -2050,7 +2115,7 @@ local function noteFinished(message)
   older.noteFinished(message, false)
 end
 for at, message in ipairs(request.messages) do
-  if (ARGV[at + 2] or '') ~= '' then redis.call('RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
+  if (ARGV[at + 2] or '') ~= '' then callOrAllow(allowBoundedWrites, 'RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
   if message.call then noteFinished(message) end
   if message.leavesBook then
     redis.call('HDEL', book, message.tag, message.tag .. RELEASED)
@@ -2077,7 +2142,7 @@ local function countPlaces(places, most, time)
       checked[#checked + 1] = place
     end
   end
-  if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
+  if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
   return count
 end
 local function nextStart(key, queue, every, time)
@@ -2122,6 +2187,21 @@ local function noteStarts(key, queue, time, book, tags)
     redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
+local function isRedisFull(key)
+  local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
+  return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
+end
+local function useReserve(key, share)
+  if not isRedisFull(key) then return true end
+  local info = redis.pcall('INFO', 'memory')
+  local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
+  local limit = bytes('maxmemory')
+  local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
+  if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+  allowBoundedWrites(key)
+  return true
+end
 local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
@@ -2133,6 +2213,12 @@ local function serverTime()
   return time
 end
 local function now() return request.now or serverTime()[1] end
+local function callOrAllow(allow, ...)
+  local reply = redis.pcall(...)
+  if type(reply) ~= 'table' or not reply.err then return reply end
+  allow(book)
+  return redis.call(...)
+end
 local function keyOf(message)
   message.key = message.key or prefix .. 'arp:call:' .. message.call
   return message.key
@@ -2236,11 +2322,27 @@ local function keep(message, entry)
   if not isOthers then noteHeld(message) end
   return true
 end
+allowBoundedWrites(book)
 local answers = {}
 for at, message in ipairs(request.messages) do answers[at] = keep(message, ARGV[at + 2]) end
 return cjson.encode(answers)
 """
-PARK_FROM_RABBIT_LUA = r"""""" + _OPEN_LINES_LUA + r"""local book, index = KEYS[1] or '', KEYS[2]
+PARK_FROM_RABBIT_LUA = r"""""" + _OPEN_LINES_LUA + r"""local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
+local function isRedisFull(key)
+  local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
+  return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
+end
+local function useReserve(key, share)
+  if not isRedisFull(key) then return true end
+  local info = redis.pcall('INFO', 'memory')
+  local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
+  local limit = bytes('maxmemory')
+  local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
+  if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+  allowBoundedWrites(key)
+  return true
+end
+local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
 local RELEASED = '!'
@@ -2251,6 +2353,12 @@ local function serverTime()
   return time
 end
 local function now() return request.now or serverTime()[1] end
+local function callOrAllow(allow, ...)
+  local reply = redis.pcall(...)
+  if type(reply) ~= 'table' or not reply.err then return reply end
+  allow(book)
+  return redis.call(...)
+end
 local function keyOf(message)
   message.key = message.key or prefix .. 'arp:call:' .. message.call
   return message.key
@@ -2470,7 +2578,7 @@ local function countPlaces(places, most, time)
       checked[#checked + 1] = place
     end
   end
-  if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
+  if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
   return count
 end
 local function nextStart(key, queue, every, time)
@@ -2860,9 +2968,10 @@ answer[1] = cjson.encode(facts)
 return answer
 """
 LIST_TAGS_LUA = r"""
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
 local book, request = KEYS[1], cjson.decode(ARGV[1])
 if request.voidBelow and request.voidBelow > tonumber(redis.call('GET', request.void) or '0') then
-  redis.call('HDEL', book, '')
+  allowBoundedWrites(book)
   redis.call('SET', request.void, string.format('%d', request.voidBelow), 'EX', 3600)
 end
 local tags = {}
@@ -2902,6 +3011,7 @@ if isAlone and redis.call('EXISTS', base .. 'merged$' .. alone.merged, base .. '
   if alone.awayUntil then redis.call('ZREM', base .. 'timers', name) end
   return 'Done'
 end
+allowBoundedWrites(base)
 local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
 if how == 'Gone' or group.running and group.running.isCancelled then outcome = false end
 if how == 'Replaced' then
@@ -3001,6 +3111,7 @@ if not survivor or survivor.id ~= id then
 end
 local poll = {status = survivor.isRevoked and 'Revoked' or survivor.book and 'Running' or 'Away', replacedAt = survivor.replacedAt}
 if survivor.isReplaced or redis.call('EXISTS', base .. 'merged$' .. survivor.merged) == 1 then
+  allowBoundedWrites(base)
   local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), redis.call('TIME'))
   poll.merged = lines.pollSurvivor(name, group, activity == 'Active')
   lines.close()
@@ -3087,7 +3198,7 @@ local answerKey = prefix .. 'arp:lines:' .. '$revoked$' .. id
 local survivor = redis.call('GET', answerKey)
 if not survivor then
   local time = redis.call('TIME')
-  redis.call('DEL', answerKey)
+  allowBoundedWrites(answerKey)
   for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'arp:lined')) do
     local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'arp:traffic', queue), time)
     local isFound, runningId = lines.revokeGroup(id)
@@ -3177,6 +3288,7 @@ local function renew(key)
   local seconds = redis.call('TTL', key)
   if seconds ~= -2 and seconds < 604800 / 2 then redis.call('EXPIRE', key, 604800) end
 end
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
 local prefix, verdicts, doneByIndex, hasFlagged = ARGV[1], {}, {}, {}
 local now
 local function hasStoredEnd(resultKey)
@@ -3216,12 +3328,43 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
   flag(index, name)
   return 'Granted'
 end
+allowBoundedWrites(recordKey(prefix, ''))
 for at = 2, #ARGV, 5 do
   verdicts[#verdicts + 1] = decide(ARGV[at], ARGV[at + 1], ARGV[at + 2], ARGV[at + 3], ARGV[at + 4] ~= '')
 end
 for index, count in pairs(doneByIndex) do redis.call('HINCRBY', index .. 'counts', 'done', count) end
 for index in pairs(hasFlagged) do renew(index .. 'attention') end
 return verdicts
+"""
+RUN_COMMANDS_LUA = r"""
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
+local function isRedisFull(key)
+  local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
+  return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
+end
+local function useReserve(key, share)
+  if not isRedisFull(key) then return true end
+  local info = redis.pcall('INFO', 'memory')
+  local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
+  local limit = bytes('maxmemory')
+  local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
+  if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+  allowBoundedWrites(key)
+  return true
+end
+if ARGV[1] == 'Bounded' then allowBoundedWrites(ARGV[2]) else useReserve(ARGV[2]) end
+local replies, at = {}, 3
+while at <= #ARGV do
+  local last = at + ARGV[at]
+  if ARGV[at + 1] == 'EVALSHA' then
+    local lastKey = at + 3 + ARGV[at + 3]
+    replies[#replies + 1] = scripts[ARGV[at + 2]]({unpack(ARGV, at + 4, lastKey)}, {unpack(ARGV, lastKey + 1, last)}) or false
+  else
+    replies[#replies + 1] = redis.call(unpack(ARGV, at + 1, last))
+  end
+  at = last + 1
+end
+return replies
 """
 RECORD_ON_RABBIT_LUA = r"""
 local PAUSED_MS, FULL_MS = 1000, 250
@@ -3241,7 +3384,7 @@ local function countPlaces(places, most, time)
       checked[#checked + 1] = place
     end
   end
-  if #checked > 0 and #checked < count * 2 then redis.call('ZADD', places, unpack(checked)) end
+  if #checked > 0 and #checked < count * 2 then redis.pcall('ZADD', places, unpack(checked)) end
   return count
 end
 local function nextStart(key, queue, every, time)
@@ -3286,6 +3429,21 @@ local function noteStarts(key, queue, time, book, tags)
     redis.call('SET', key .. ':next:' .. queue, string.format('%.0f', first), 'EX', RULES_KEPT_SECONDS)
   end
 end
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
+local function isRedisFull(key)
+  local reply = redis.pcall('SET', key .. ':arp-probe', '', 'XX')
+  return type(reply) == 'table' and string.find(reply.err or '', 'OOM', 1, true) ~= nil
+end
+local function useReserve(key, share)
+  if not isRedisFull(key) then return true end
+  local info = redis.pcall('INFO', 'memory')
+  local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
+  local limit = bytes('maxmemory')
+  local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
+  if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (share or 1) then return false end
+  allowBoundedWrites(key)
+  return true
+end
 local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
@@ -3297,6 +3455,12 @@ local function serverTime()
   return time
 end
 local function now() return request.now or serverTime()[1] end
+local function callOrAllow(allow, ...)
+  local reply = redis.pcall(...)
+  if type(reply) ~= 'table' or not reply.err then return reply end
+  allow(book)
+  return redis.call(...)
+end
 local function keyOf(message)
   message.key = message.key or prefix .. 'arp:call:' .. message.call
   return message.key
@@ -3386,6 +3550,8 @@ end
 local BATCHING_SECONDS = 86400
 local MAX_WITHDRAWN = 500
 local rules, marked, revoked = prefix .. 'arp:traffic', prefix .. 'arp:marked', prefix .. 'arp:eta:revoked'
+local isFull = isRedisFull(book)
+if isFull then allowBoundedWrites(book) end
 for at, message in ipairs(request.messages) do
   redis.call('HSET', book, message.tag, ARGV[at + 2])
   redis.call('ZADD', index, now(), message.tag)
@@ -3396,7 +3562,7 @@ end
 for queue, count in pairs(request.taken) do countTaken(rules, queue, count) end
 local queues, withdrawn = {}, {}
 local isResting = redis.call('EXISTS', prefix .. 'arp:rest:' .. worker.pod) == 1
-if not isResting and redis.call('ZCARD', marked) + redis.call('ZCARD', revoked) <= MAX_WITHDRAWN then
+if not (isResting or isFull) and redis.call('ZCARD', marked) + redis.call('ZCARD', revoked) <= MAX_WITHDRAWN then
   withdrawn = redis.call('ZRANGE', marked, 0, -1)
   for _, member in ipairs(redis.call('ZRANGE', revoked, 0, -1)) do withdrawn[#withdrawn + 1] = member end
   for _, queue in ipairs(request.queues) do
@@ -3428,6 +3594,8 @@ end
 # Messages that wait for their eta (io/brokers/redis/schedule-script.ts)
 HELD_ONLY_ARGUMENT = "arpeggio_held_only"
 SCHEDULE_LUA = r"""
+local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
+
 local function markRevoked(prefix, id, time, queue)
   local marked, ofQueue = prefix .. 'arp:marked', prefix .. 'arp:revoke-marks:' .. queue
   redis.call('ZREMRANGEBYSCORE', marked, '-inf', time[1] - 604800)
@@ -3651,7 +3819,6 @@ function operations.release()
         redis.call('ZREM', due, mark)
         redis.call('ZADD', lent, whole(now + 1000), mark)
       else
-        -- The removal comes first: a server that is full lets a script go on once it has written.
         remove(queue, mark, name)
         if list then redis.call('LPUSH', list, text) end
       end
@@ -3662,6 +3829,7 @@ function operations.release()
     local at = firstAt()
     if at <= now then
       local _, due, lent = keysOf(queue)
+      allowBoundedWrites(queues)
       move(queue, lent, now)
       move(queue, due, isOff(queue) and '+inf' or now)
       noteFirst(queue)
@@ -3762,6 +3930,7 @@ end
 
 -- The queue, and 1 for on or 0 for off.
 function operations.turn()
+  allowBoundedWrites(off)
   redis.call(ARGV[4] == '1' and 'SREM' or 'SADD', off, ARGV[3])
   noteFirst(ARGV[3])
 end

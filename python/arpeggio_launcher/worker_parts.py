@@ -16,6 +16,7 @@ from .endings.requeues import Requeues
 from .eta_schedule.entries import EntriesOnRabbit, EntriesOnRedis
 from .eta_schedule.schedule import Schedule
 from .failed_messages import FailedMessages
+from .full_redis.policy import FullRedis
 from .hang_guard import HangGuard
 from .intake import Intake
 from .kept_logs.keeper import LogKeeper
@@ -49,6 +50,7 @@ class WorkerParts:
         self.guard = guard
         self.settings = AppSettings(pod, servers, books.name)
         self.second_store = SecondResultStore(servers, self.settings.of_results) if pod.keeps_result_store else None
+        self.full_redis = FullRedis(servers, books)
         self.locked_out = LockedOut()
         self.work = WorkDone()
         self.values = _value_store_of(pod)

@@ -38,6 +38,7 @@ import { REPORTED } from '#io/brokers/redis/celery-books.ts';
 import { keyRulesVersions } from '#core/resources/key-rules-version.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
 import { scheduleScript } from '#io/brokers/redis/schedule-script.ts';
+import { KEY_OVERHEAD_BYTES } from '#io/brokers/redis/scripts.ts';
 import { logKeys } from '#io/logs/kept-logs.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { joinCountsKey } from '#io/values/redis/redis-join-books.ts';
@@ -89,6 +90,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   },
   Limits: {
     LEASE_MS,
+    KEY_OVERHEAD_BYTES,
     KEY_RULES_VERSION: keyRulesVersions.current,
     MOST_DEATHS,
     KEPT_STARTS,

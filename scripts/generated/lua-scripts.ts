@@ -45,6 +45,7 @@ const shared: Readonly<Record<string, string>> = {
   countJoined: 'io/values/redis/count-joined.lua',
   writeLogs: 'io/logs/write-logs.lua',
   claimSteps: 'io/sent-canvases/redis/claim.lua',
+  runCommands: 'io/redis/run-commands.lua',
 };
 
 /** The scripts that the clients of both runtimes call. */
@@ -73,6 +74,8 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   linesById: 'io/brokers/key-lines/by-id.lua',
   unpark: 'io/brokers/rabbitmq/parking/unpark.lua',
   ring: 'io/brokers/redis/ring.lua',
+  boundedWrites: 'io/redis/bounded-writes.lua',
+  reserve: 'io/redis/reserve.lua',
   writeObjectless: 'io/objectless/redis/write.lua',
   readRecords: 'io/sent-canvases/redis/read.lua',
   pollRecords: 'io/sent-canvases/redis/poll.lua',

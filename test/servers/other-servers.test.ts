@@ -4,6 +4,7 @@ import { parseConnection } from '#core/connection/connection.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
+import { isRedisFull, writeBounded } from '#io/redis/full-redis.ts';
 import { isNotPermitted } from '#io/redis/not-permitted.ts';
 import { describeRedisFailure } from '#io/redis/redis-failure.ts';
 import { isWrongType } from '#io/redis/wrong-type.ts';
@@ -64,6 +65,26 @@ describe.each(otherServers)('on %s', (name) => {
     await own.config('SET', 'maxmemory', '0');
     const address = { tls: false, host: 'redis', port: 6379, db: 0 };
     expect(describeRedisFailure(address, error)).toMatchObject({ reason: 'WritesRefused' });
+  });
+
+  test('a full server takes results until its reserve is used up, and bounded writes always', async () => {
+    const own = client();
+    await own.set('ballast', 'x'.repeat(20_000_000));
+    const limit = Number(/used_memory:(\d+)/.exec(await own.info('memory'))?.[1]) - 500_000;
+    await own.config('SET', 'maxmemory', limit);
+    const writes = Array.from({ length: 40 }, (_, at) => [{ id: `full-${at}`, text: 'x'.repeat(100_000) }]);
+    const [store, outcomes] = [results(), [] as string[]];
+    for (const write of writes)
+      outcomes.push(
+        await store.store(write).then(
+          () => 'Stored',
+          (error: unknown) => (isRedisFull(error) ? 'Full' : String(error)),
+        ),
+      );
+    const counted = await writeBounded(own, [['INCR', 'full-counter']]).catch(String);
+    await own.config('SET', 'maxmemory', '0');
+    await own.flushall();
+    expect([outcomes[0], outcomes.at(-1), counted]).toEqual(['Stored', 'Full', [1]]);
   });
 
   const results = (): RedisResultStore =>

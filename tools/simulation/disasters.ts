@@ -77,7 +77,7 @@ export class Disasters {
       RedisTailLost: () => this.#redisAway(ms(10, 5_000), 'Synced', key),
       RedisFailover: () => this.#redisAway(ms(10, 5_000), 'Replicated', key),
       RedisWiped: () => this.#redisAway(ms(10, 5_000), 'Nothing', key),
-      RedisFull: () => this.#broken(this.#redisOf(key), 'Full', ms(10, 20_000)),
+      RedisFull: () => this.#broken(this.#redisOf(key), this.#fullness(key), ms(10, 20_000)),
       RedisReadonly: () => this.#broken(this.#redisOf(key), 'Readonly', ms(10, 20_000)),
       RedisHangs: () => this.#broken(this.#redisOf(key), 'Hangs', ms(10, 20_000)),
       RunLost: () => this.#keyLost(key, (runs, { uid }) => runs.lose(uid)),
@@ -155,10 +155,14 @@ export class Disasters {
     return faults.size(`${key}/which`, 0, 2) === 0 ? broker : home;
   }
 
+  #fullness(key: string): 'Full' | 'FullWithReserve' {
+    return this.#world.faults.size(`${key}/reserve`, 0, 1) === 0 ? 'Full' : 'FullWithReserve';
+  }
+
   /** It is there, and does not do what it is asked. */
-  #broken(redis: FakeRedis, how: 'Full' | 'Readonly' | 'Hangs', ms: number): void {
+  #broken(redis: FakeRedis, how: 'Full' | 'FullWithReserve' | 'Readonly' | 'Hangs', ms: number): void {
     if (how === 'Hangs') redis.isHanging = true;
-    else redis.refused = how === 'Full' ? 'Growth' : 'Writes';
+    else redis.refused = ({ Full: 'Growth', FullWithReserve: 'NewWork', Readonly: 'Writes' } as const)[how];
     this.#world.timeline.tell('fate', () => `${redis.actor.name}: ${how}`);
     this.#later(ms, `${redis.actor.name} is well`, () => {
       redis.isHanging = false;

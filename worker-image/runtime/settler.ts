@@ -1,5 +1,6 @@
 import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { BrokerUnavailable, type Consumer, type Settlement } from '#io/brokers/broker.ts';
+import { isRedisFull } from '#io/redis/full-redis.ts';
 import { tryUntilStored, type TryPorts } from './try-until-stored.ts';
 
 type SettlerPorts = TryPorts & { readonly consumer: Pick<Consumer, 'settle' | 'publishAhead'> };
@@ -54,7 +55,7 @@ export class Settler {
    */
   async #settleAll(batch: readonly Waiting[]): Promise<void> {
     const settlements = batch.map(({ settlement }) => settlement);
-    const wasTaken = await tryUntilStored(this.#ports, () => this.#tried(settlements, isOfOneQueue));
+    const wasTaken = await tryUntilStored(this.#ports, () => this.#tried(settlements, mayConcernOne));
     const [only] = batch;
     if (wasTaken) for (const { done } of batch) done();
     else if (batch.length === 1 && only !== undefined) void this.#settleAlone(only);
@@ -104,8 +105,9 @@ export class Settler {
   }
 }
 
-function isOfOneQueue(error: BrokerUnavailable): boolean {
-  return error.isOfOneQueue;
+/** A full Redis may refuse a large result, and still take the small ones of the same batch. */
+function mayConcernOne(error: BrokerUnavailable): boolean {
+  return error.isOfOneQueue || isRedisFull(error);
 }
 
 /** The Redis keys that a settlement writes, without the prefixes of the connection. */

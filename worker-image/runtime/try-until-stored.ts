@@ -1,7 +1,11 @@
+import { isRedisFull } from '#io/redis/full-redis.ts';
 import { pause, type WorkerClock } from './worker-clock.ts';
 import type { WorkerLog } from './worker-ports.ts';
 
 const RETRY_MS = 500;
+const waitsForServer = 'what a task left behind could not be stored yet; trying again until it is';
+const waitsForMemory =
+  'Redis is full, so a task waits with its result and keeps its message. Raise maxmemory, delete stored results or purge a queue';
 
 export type TryPorts = Pick<WorkerClock, 'after'> & { readonly log: WorkerLog };
 
@@ -19,9 +23,7 @@ export async function tryUntilStored<T>(ports: TryPorts, call: () => Promise<T>)
       return done;
     } catch (error) {
       const { message } = error as Error;
-      if (!told.has(message)) {
-        ports.log.warn({ error: message }, 'what a task left behind could not be stored yet; trying again until it is');
-      }
+      if (!told.has(message)) ports.log.warn({ error: message }, isRedisFull(error) ? waitsForMemory : waitsForServer);
       told.add(message);
       await pause(ports, RETRY_MS);
     }

@@ -28,6 +28,7 @@ if isAlone and redis.call('EXISTS', base .. 'merged$' .. alone.merged, base .. '
   return 'Done'
 end
 
+allowBoundedWrites(base)
 local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
 if how == 'Gone' or group.running and group.running.isCancelled then outcome = false end
 if how == 'Replaced' then

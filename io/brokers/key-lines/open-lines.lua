@@ -18,6 +18,7 @@
 -- The set `BrokerKeys.linedQueues` has the queues for which any of this exists.
 
 --include ../redis/ring.lua
+--include ../../redis/bounded-writes.lua
 
 -- Whether a text of `rulesText` has rules by key.
 local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end

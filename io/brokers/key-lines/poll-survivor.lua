@@ -22,6 +22,7 @@ end
 
 local poll = {status = survivor.isRevoked and 'Revoked' or survivor.book and 'Running' or 'Away', replacedAt = survivor.replacedAt}
 if survivor.isReplaced or redis.call('EXISTS', base .. 'merged$' .. survivor.merged) == 1 then
+  allowBoundedWrites(base)
   local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), redis.call('TIME'))
   poll.merged = lines.pollSurvivor(name, group, activity == 'Active')
   lines.close()

@@ -16,8 +16,7 @@ local answerKey = prefix .. 'LINES_KEY' .. '$revoked$' .. id
 local survivor = redis.call('GET', answerKey)
 if not survivor then
   local time = redis.call('TIME')
-  -- A server that is full lets a script go on once it has written.
-  redis.call('DEL', answerKey)
+  allowBoundedWrites(answerKey)
   for _, queue in ipairs(redis.call('SMEMBERS', prefix .. 'LINED_QUEUES_KEY')) do
     local lines = openLines(prefix, queue, redis.call('HGET', prefix .. 'RULES_KEY', queue), time)
     local isFound, runningId = lines.revokeGroup(id)

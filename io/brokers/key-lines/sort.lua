@@ -141,8 +141,7 @@ end
 function lines.follow()
   local wanted = sortingText and redis.sha1hex(sortingText)
   if state.sorting ~= wanted then
-    -- A server that is full lets a script go on once it has written.
-    call('HDEL', texts, '')
+    allowBoundedWrites(texts)
     state.sorting = ''
     if call('EXISTS', texts, ended) > 0 then returnSome() end
     if call('EXISTS', texts, ended) > 0 then return false end
@@ -162,8 +161,7 @@ function lines.tend(endings, worker)
   local keys = {}
   for at, ending in ipairs(endings) do keys[at] = prefix .. queue .. ending end
   local unseen = call('EXISTS', unpack(keys))
-  -- A server that is full lets a script go on once it has written.
-  if unseen > 0 or call('EXISTS', texts, workers, timers, families) > 0 then call('HDEL', texts, '') end
+  if unseen > 0 or call('EXISTS', texts, workers, timers, families) > 0 then allowBoundedWrites(texts) end
   local isSorting = lines.isOpen
   for at, ending in ipairs(endings) do
     local length = unseen > 0 and redis.pcall('LLEN', keys[at]) or 0

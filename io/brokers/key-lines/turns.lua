@@ -193,8 +193,7 @@ end
 local function seatDue(mostKeys)
   local limits = most .. ' ' .. digits(every)
   if state.limits ~= limits then
-    -- A server that is full lets a script go on once it has written.
-    call('HDEL', texts, '')
+    allowBoundedWrites(texts)
     call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
     call('DEL', full)
     if every == 0 then call('UNLINK', started) end

@@ -263,8 +263,7 @@ function lines.endSurvivor(name, id, outcome, isUnshared)
   local copy = group.running.mark
   local isAwaited = copy or call('EXISTS', setOf(group.running)) == 1
   if isAwaited and outcome == nil then return true end
-  -- A server that is full lets a script go on once it has written.
-  call('HDEL', texts, '')
+  allowBoundedWrites(texts)
   if copy then
     leaveLine(group.key, copy)
     merge(group.running, copy)

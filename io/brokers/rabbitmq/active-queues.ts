@@ -7,6 +7,7 @@
 
 import type { Redis } from 'ioredis';
 import { processTimers } from '../../process-timers.ts';
+import { withBoundedWrites } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { BrokerUnavailable } from '../broker.ts';
@@ -24,7 +25,8 @@ const LOCK_EXPIRY_MS = 86_400_000;
 const STAND_DOWN_MS = 5_000;
 
 /** KEYS: the lock. ARGV: the worker, the prefix of leases, and 1 to acquire or 0 to release. Returns 1 if it holds the lock. */
-const setLock = redisScript(`
+const setLock = redisScript(
+  withBoundedWrites(`
 local holder = redis.call('GET', KEYS[1])
 if ARGV[3] == '0' then
   if holder == ARGV[1] then redis.call('DEL', KEYS[1]) end
@@ -36,7 +38,8 @@ if holder and holder ~= ARGV[1] then
 end
 redis.call('SET', KEYS[1], ARGV[1], 'PX', ${LOCK_EXPIRY_MS})
 return 1
-`);
+`),
+);
 
 export interface ActiveQueuesOptions {
   readonly transport: Pick<AmqpTransport, 'singleActiveQueues' | 'updateSingleActive'>;

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { answered } from '../redis/answered.ts';
 import type { AmqpPublication, AmqpTransport, Fate, QueueWish } from './amqp-transport.ts';
@@ -33,7 +34,9 @@ export class WishedQueues implements SenderPorts {
   async make(wish: QueueWish): Promise<string | undefined> {
     const { queue, ...wished } = wish;
     const [{ wishes }, text] = [this.#keys, JSON.stringify(wished)];
-    await answered(text === '{}' ? this.#client.hdel(wishes, queue) : this.#client.hset(wishes, queue, text));
+    await answered(
+      writeBounded(this.#client, [text === '{}' ? ['HDEL', wishes, queue] : ['HSET', wishes, queue, text]]),
+    );
     await this.#transport.prepare(wish);
     return text === '{}' ? undefined : this.#transport.compare(wish);
   }

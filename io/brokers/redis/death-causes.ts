@@ -1,6 +1,7 @@
 import type { Redis } from 'ioredis';
 import { workerIn, type ContainerEnd } from '#core/deaths/container-end.ts';
 import type { KeptCause } from '#core/deaths/death-cause.ts';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { KEPT_STARTS, type BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
 
@@ -24,7 +25,7 @@ export class DeathCauses {
 
   async began(incarnation: string, atMs: number): Promise<void> {
     const { key, n } = this.#placeOf(incarnation);
-    await answered(this.#client.hset(key, n, atMs));
+    await answered(writeBounded(this.#client, [['HSET', key, n, atMs]]));
     if (n > KEPT_STARTS) await answered(this.#client.hdel(key, `${n - KEPT_STARTS}`, causeField(n - KEPT_STARTS)));
   }
 
@@ -36,8 +37,8 @@ export class DeathCauses {
     for (const end of ends) {
       const n = workerIn(end, began);
       // What a kubelet has seen is not replaced by what happened to the pod afterwards.
-      const write = end.untilMs === undefined ? 'hsetnx' : 'hset';
-      if (n !== undefined) await answered(this.#client[write](key, causeField(n), end.cause));
+      const write = end.untilMs === undefined ? 'HSETNX' : 'HSET';
+      if (n !== undefined) await answered(writeBounded(this.#client, [[write, key, causeField(n), end.cause]]));
     }
   }
 

@@ -1,6 +1,7 @@
 import type { Redis } from 'ioredis';
 import type { Loss } from '#core/celery/redelivery.ts';
 import { suspicionIn } from '#core/celery/suspicion.ts';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { WorkerEnd } from '../broker.ts';
 import { DEATH_SECONDS, type Book, type BrokerKeys } from '../broker-keys.ts';
@@ -101,5 +102,10 @@ async function move(
 }
 
 async function openDeath({ client, keys }: HandBackPorts, death: string, suspects: number): Promise<void> {
-  await answered(client.multi().hset(keys.deaths, death, suspects).expire(keys.deaths, DEATH_SECONDS).exec());
+  await answered(
+    writeBounded(client, [
+      ['HSET', keys.deaths, death, suspects],
+      ['EXPIRE', keys.deaths, DEATH_SECONDS],
+    ]),
+  );
 }

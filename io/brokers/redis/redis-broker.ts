@@ -8,6 +8,7 @@ import {
 } from '#core/celery/control-message.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { Broker, Publication, WorkerEnd } from '../broker.ts';
 import { BrokerKeys, MARKED_SECONDS, RETIRED_SECONDS } from '../broker-keys.ts';
@@ -175,7 +176,11 @@ export class RedisBroker implements Broker {
     if (upTo !== undefined) await answered(raiseCounter.run(this.#client, [counter], [upTo + 1]));
     else
       await answered(
-        this.#client.multi().incr(counter).expire(counter, RETIRED_SECONDS).expire(lives, RETIRED_SECONDS).exec(),
+        writeBounded(this.#client, [
+          ['INCR', counter],
+          ['EXPIRE', counter, RETIRED_SECONDS],
+          ['EXPIRE', lives, RETIRED_SECONDS],
+        ]),
       );
     const ofCelery = await this.#books.close(podUid, upTo === undefined ? Infinity : upTo + 1, end);
     return ofCelery + (await this.restoreGone(podUid, end));
@@ -186,7 +191,8 @@ export class RedisBroker implements Broker {
   }
 
   async rest(podUids: readonly string[], forMs: number): Promise<void> {
-    await Promise.all(podUids.map((uid) => answered(this.#client.set(this.#keys.rest(uid), '1', 'PX', forMs))));
+    const writes = podUids.map((uid) => ['SET', this.#keys.rest(uid), '1', 'PX', forMs] as const);
+    if (writes.length > 0) await answered(writeBounded(this.#client, writes));
   }
 
   async resume(podUids: readonly string[]): Promise<void> {

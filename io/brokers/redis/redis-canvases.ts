@@ -2,6 +2,7 @@ import type { Redis } from 'ioredis';
 import { revokedIds, terminates } from '#core/celery/control-message.ts';
 import { revokeUniqueCommand } from '#core/celery/running-survivor.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { JoinedCalls } from '../../redis/joined-calls.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, DEAD_LETTERS } from '../broker-keys.ts';
@@ -130,11 +131,17 @@ export class RedisCanvases implements CanvasBroker {
   async #bury(queue: string, { list, text }: Place, why: Pick<DeadLetter, 'reason' | 'message'>): Promise<void> {
     const dead = this.#keys.dead(queue);
     const letter = JSON.stringify({ ...why, at: new Date().toISOString(), text });
-    const move = this.#client
-      .multi()
-      .lpush(dead, letter)
-      .ltrim(dead, 0, DEAD_LETTERS - 1);
-    await answered(move.lrem(list, -1, text).exec());
+    await answered(
+      writeBounded(
+        this.#client,
+        [
+          ['LREM', list, -1, text],
+          ['LPUSH', dead, letter],
+          ['LTRIM', dead, 0, DEAD_LETTERS - 1],
+        ],
+        dead,
+      ),
+    );
     await this.#removeBytes({ list, text });
   }
 

@@ -2,6 +2,7 @@ import type { Redis } from 'ioredis';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { isCleared } from '#core/celery/suspicion.ts';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { Consumer, ControlAnswer, Delivery, Settlement } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
@@ -55,10 +56,11 @@ export interface RedisConsumer extends Consumer {
 
 /** Starts a new worker process of this pod. From then on all earlier ones count as gone. */
 export async function openRedisConsumer(options: RedisConsumerOptions): Promise<RedisConsumer> {
-  const n = await answered(options.client.incr(new BrokerKeys(options.prefix).counter(options.podUid)));
+  const counter = new BrokerKeys(options.prefix).counter(options.podUid);
+  const [n] = await answered(writeBounded(options.client, [['INCR', counter]]));
   const lists = new QueueLists(options);
   await lists.learn(options.queues);
-  return new ConsumerOnRedis(options, lists, `${options.podUid}.${n}`);
+  return new ConsumerOnRedis(options, lists, `${options.podUid}.${Number(n)}`);
 }
 
 class ConsumerOnRedis implements RedisConsumer {

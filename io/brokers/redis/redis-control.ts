@@ -9,6 +9,7 @@ import {
   type ControlRequest,
 } from '#core/celery/control-message.ts';
 import { LogicalClock } from '#core/celery/logical-clock.ts';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { BrokerUnavailable, type ControlAnswer } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
@@ -81,7 +82,8 @@ export class RedisControl {
         return routingKey === reply.routingKey && queue !== undefined ? [queue] : [];
       });
       // Without a binding nobody waits for the answer any more, and a pushed one would stay for ever.
-      for (const queue of queues) await answered(this.#options.client.lpush(this.#keys.list(queue), text));
+      const pushes = queues.map((queue) => ['LPUSH', this.#keys.list(queue), text] as const);
+      if (pushes.length > 0) await writeBounded(this.#options.client, pushes, this.#keys.declared);
     } catch {
       // The client that asked gets no answer, as if this worker were away.
     }

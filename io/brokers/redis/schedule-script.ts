@@ -1,5 +1,11 @@
 import { BrokerKeys, MAX_REVOKE_AGE_MS, MESSAGES_A_CALL } from '../broker-keys.ts';
-import { discardsLua, markRevokedLua, revokeParkedLua, scheduleFunctionsLua } from '../lua-scripts.ts';
+import {
+  boundedWritesLua,
+  discardsLua,
+  markRevokedLua,
+  revokeParkedLua,
+  scheduleFunctionsLua,
+} from '../lua-scripts.ts';
 
 /** One call stops after about so many bytes. */
 const BYTES_A_CALL = 2 * 1024 * 1024;
@@ -23,7 +29,7 @@ const keys = new BrokerKeys('');
  * Two messages with the same id and the same `copy` are one. A message without a list belongs to RabbitMQ: `release` lends
  * it to the caller, who sends it and then calls `confirm`.
  */
-export const scheduleScript = `${markRevokedLua}${revokeParkedLua}${discardsLua}local prefix = ARGV[1]${scheduleFunctionsLua}
+export const scheduleScript = `${boundedWritesLua}${markRevokedLua}${revokeParkedLua}${discardsLua}local prefix = ARGV[1]${scheduleFunctionsLua}
 local operations = {}
 
 -- Call it before any other write: a server that is full lets a script go on once it has written.
@@ -84,7 +90,6 @@ function operations.release()
         redis.call('ZREM', due, mark)
         redis.call('ZADD', lent, whole(now + ${REFUSED_MS}), mark)
       else
-        -- The removal comes first: a server that is full lets a script go on once it has written.
         remove(queue, mark, name)
         if list then redis.call('LPUSH', list, text) end
       end
@@ -95,6 +100,7 @@ function operations.release()
     local at = firstAt()
     if at <= now then
       local _, due, lent = keysOf(queue)
+      allowBoundedWrites(queues)
       move(queue, lent, now)
       move(queue, due, isOff(queue) and '+inf' or now)
       noteFirst(queue)
@@ -195,6 +201,7 @@ end
 
 -- The queue, and 1 for on or 0 for off.
 function operations.turn()
+  allowBoundedWrites(off)
   redis.call(ARGV[4] == '1' and 'SREM' or 'SADD', off, ARGV[3])
   noteFirst(ARGV[3])
 end

@@ -1,12 +1,17 @@
+import { withBoundedWrites, withReserve } from '../../redis/full-redis.ts';
 import { storeFunction } from '../../results/redis/store-script.ts';
 import { DEAD_LETTERS } from '../broker-keys.ts';
-import { ringLua } from '../lua-scripts.ts';
+import { reserveLua, ringLua } from '../lua-scripts.ts';
+
+/** About what Redis needs for a key with an expiry, besides its name and its value. */
+export const KEY_OVERHEAD_BYTES = 100;
 
 /**
  * Publishes all messages or none, since a refused caller repeats the whole call. ARGV: for each message its list, its
  * queue's bell and its text.
  */
-export const publishScript = `${ringLua}
+export const publishScript = withReserve(
+  `${ringLua}
 for i = 1, #ARGV, 3 do
   redis.call('LLEN', ARGV[i])
   redis.call('LLEN', ARGV[i + 1])
@@ -18,7 +23,9 @@ for i = 1, #ARGV, 3 do
 end
 for bell in pairs(rung) do ring(bell) end
 return #ARGV / 3
-`;
+`,
+  'ARGV[2]',
+);
 
 /**
  * Performs settlements. A script that fails midway keeps what it has written, and a repeated call would push that
@@ -30,7 +37,7 @@ return #ARGV / 3
  *   messages (list, bell, text)   results (all keys, then all texts)   dead letters (list, text, queue)   tags to release
  * The queue of a letter follows `?` if only a queue that keeps failures keeps the letter, and otherwise `!`.
  */
-export const settleScript = `${ringLua}${storeFunction}
+export const settleScript = `${ringLua}${reserveLua}${storeFunction}
 local publications, results, dead, tags = tonumber(ARGV[4]), tonumber(ARGV[5]), tonumber(ARGV[6]), tonumber(ARGV[7])
 local firstResult = 8 + publications * 3
 local firstDead = firstResult + results * 2
@@ -52,6 +59,14 @@ for i = firstDead, firstDead + dead * 3 - 1, 3 do
   local default = string.sub(ARGV[i + 2], 1, 1) == '!' and ${DEAD_LETTERS} or 0
   kept[i] = tonumber(redis.call('HGET', KEYS[3], string.sub(ARGV[i + 2], 2)) or default)
   if kept[i] > 0 then redis.call('LLEN', ARGV[i]) end
+end
+-- Beyond the reserve, a full Redis still takes what is no larger than the messages that it replaces.
+local firstTag = firstDead + dead * 3
+if firstTag > 8 and not useReserve(KEYS[3]) then
+  local growth = 0
+  for i = 8, firstTag - 1 do growth = growth + #ARGV[i] end
+  for i = firstTag, #ARGV do growth = growth - redis.call('HSTRLEN', KEYS[1], ARGV[i]) end
+  if growth + results * ${KEY_OVERHEAD_BYTES} <= 0 then allowBoundedWrites(KEYS[3]) end
 end
 if results > 0 then
   if ARGV[2] ~= ARGV[1] then redis.call('SELECT', ARGV[2]) end
@@ -91,7 +106,7 @@ return tags
  * KEYS: lease, unacked, unacked_index, the pod's counter. ARGV: the lease's text, milliseconds to live, the number of
  * the worker process, then the tags.
  */
-export const renewScript = `
+export const renewScript = withBoundedWrites(`
 redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
 if tonumber(redis.call('GET', KEYS[4]) or '0') < tonumber(ARGV[3]) then redis.call('SET', KEYS[4], ARGV[3]) end
 if #ARGV < 4 then return {} end
@@ -106,24 +121,24 @@ for i = 4, #ARGV do
   end
 end
 return gone
-`;
+`);
 
 /** Raises a pod's counter to this number, unless it is already higher. KEYS: the counter. ARGV: the number. */
-export const raiseScript = `
+export const raiseScript = withBoundedWrites(`
 if tonumber(redis.call('GET', KEYS[1]) or '0') < tonumber(ARGV[1]) then redis.call('SET', KEYS[1], ARGV[1]) end
 return 1
-`;
+`);
 
 /**
  * Clears suspects whose tasks ended without killing the worker. A death without suspects is forgotten. KEYS: the
  * deaths. ARGV: for each cleared suspect its death.
  */
-export const clearScript = `
+export const clearScript = withBoundedWrites(`
 for i = 1, #ARGV do
   if redis.call('HINCRBY', KEYS[1], ARGV[i], -1) <= 0 then redis.call('HDEL', KEYS[1], ARGV[i]) end
 end
 return #ARGV
-`;
+`);
 
 /** Marks ids, and removes marks that have expired. KEYS: the marks. ARGV: seconds to live, then the ids. */
 export const markScript = `
@@ -152,10 +167,11 @@ return counts
 /**
  * Sends questions to every worker, and prepares a list for the answers that expires by itself. Returns how many workers
  * received each question. KEYS: the binding of the reply exchange, kombu's deadlines of bindings, the list of the
- * answers. ARGV: the binding's member, the exchange, the binding's deadline in ms, seconds that answers are kept, the
+ * answers, any key of ours. ARGV: the binding's member, the exchange, the binding's deadline in ms, seconds that answers are kept, the
  * channel, then the questions.
  */
-export const askScript = `
+export const askScript = withBoundedWrites(
+  `
 redis.call('SADD', KEYS[1], ARGV[1])
 redis.pcall('ZADD', KEYS[2], 'GT', ARGV[3], ARGV[2])
 redis.call('DEL', KEYS[3])
@@ -164,4 +180,6 @@ redis.call('EXPIRE', KEYS[3], ARGV[4])
 local heard = 0
 for i = 6, #ARGV do heard = redis.call('PUBLISH', ARGV[5], ARGV[i]) end
 return heard
-`;
+`,
+  'KEYS[4]',
+);

@@ -1,6 +1,7 @@
 import type { Redis } from 'ioredis';
 import type { TaskPlace } from '#core/routing/where-known.ts';
 import { claimKey } from '../../redis/claim.ts';
+import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { PlaceAnswer, TaskAnswer, UnknownTask } from '../task-places.ts';
@@ -49,11 +50,10 @@ export async function answerWhereKnown(client: Redis, prefix: string, answers: r
   const key = new BrokerKeys(prefix).taskPlaces;
   const fields = answers.flatMap((each) => [fieldOf(each), `${each.atMs} ${each.place}`]);
   await answered(
-    client
-      .multi()
-      .hset(key, ...fields)
-      .pexpire(key, ANSWERED_MS)
-      .exec(),
+    writeBounded(client, [
+      ['HSET', key, ...fields],
+      ['PEXPIRE', key, ANSWERED_MS],
+    ]),
   );
 }
 

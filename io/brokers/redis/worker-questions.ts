@@ -53,7 +53,7 @@ export class WorkerQuestions implements AsksWorkers {
       return encodeControlRequest({ ...question, destination: undefined, pattern: undefined, reply }, randomUUID());
     });
     const channel = this.#keys.channel(this.#client.options.db ?? 0, controlExchange);
-    const keys = [binding, this.#keys.list('_kombu.binding_deadlines'), list];
+    const keys = [binding, this.#keys.list('_kombu.binding_deadlines'), list, this.#keys.declared];
     const args = [member, replyExchange, Date.now() + BINDING_MS, REPLIES_SECONDS, channel, ...messages];
     try {
       const heard = Number(await answered(askAll.run(this.#client, keys, args)));
@@ -63,12 +63,7 @@ export class WorkerQuestions implements AsksWorkers {
       return ofWorkers({ heard, replies: tickets.map((own) => replies.filter(({ ticket }) => ticket === own)) });
     } finally {
       // If this fails, the keys expire, and the binding is used again.
-      await this.#client
-        .multi()
-        .srem(binding, member)
-        .del(list)
-        .exec()
-        .catch(() => undefined);
+      await Promise.allSettled([this.#client.srem(binding, member), this.#client.del(list)]);
     }
   }
 

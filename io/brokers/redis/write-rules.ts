@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { storedText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { withBoundedWrites } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
@@ -9,7 +10,8 @@ import { ringLua } from '../lua-scripts.ts';
  * Stores rules, and wakes one worker of each queue, which may take messages now. KEYS: the rules, the kept failures.
  * ARGV: for each queue its name, its bell, and its value in each key, or nothing.
  */
-const writeAll = redisScript(`${ringLua}
+const writeAll = redisScript(
+  withBoundedWrites(`${ringLua}
 for i = 1, #ARGV, 4 do
   for k = 1, 2 do
     if ARGV[i + 1 + k] == '' then redis.call('HDEL', KEYS[k], ARGV[i])
@@ -18,7 +20,8 @@ for i = 1, #ARGV, 4 do
   ring(ARGV[i + 1])
 end
 return #ARGV / 4
-`);
+`),
+);
 
 export async function writeRules(
   { client, keys }: { readonly client: Redis; readonly keys: BrokerKeys },

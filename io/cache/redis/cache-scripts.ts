@@ -1,3 +1,5 @@
+import { reserveLua } from '#io/brokers/lua-scripts.ts';
+import { withReserve } from '#io/redis/full-redis.ts';
 import { redisScript } from '#io/redis/redis-script.ts';
 import { valueRunsKey } from '#io/values/redis/value-books.ts';
 import { answerBytes } from '../cache-store.ts';
@@ -88,7 +90,8 @@ end
 `;
 
 /** ARGV: the run, the prefix of the users of folders, then key and age. Returns facts and result of each, or two ''. */
-export const findScript = redisScript(`
+export const findScript = redisScript(
+  withReserve(`
 ${entriesLua}
 local found, bytes = {}, 0
 for i = 3, #ARGV, 2 do
@@ -105,21 +108,25 @@ for i = 3, #ARGV, 2 do
   end
 end
 return found
-`);
+`),
+);
 
 /**
  * ARGV: the three bounds, then key, ttl, bytes, large bytes, folder, origin and result of each entry. Returns how many
  * were refused and evicted. All keys of the namespace expire with its last entry.
  */
-export const keepScript = redisScript(`
+export const keepScript = redisScript(`${reserveLua}
 ${entriesLua}
+-- A full Redis keeps no new entry. The old one still goes, since it is outdated.
+local isServerFull = isRedisFull(sums)
+allowBoundedWrites(sums)
 local maxEntries, maxBytes, maxLarge = tonumber(ARGV[1]), tonumber(ARGV[2]), tonumber(ARGV[3])
 local refused, evicted = 0, 0
 redis.call('HSET', sums, 'olderUntil', olderUntil())
 for i = 4, #ARGV, 7 do
   local key, ttl, bytes, large, folder, origin, result = unpack(ARGV, i, i + 6)
   drop(key)
-  if maxEntries == 0 or tonumber(bytes) > maxBytes or tonumber(large) > maxLarge then
+  if isServerFull or maxEntries == 0 or tonumber(bytes) > maxBytes or tonumber(large) > maxLarge then
     refused = refused + 1
   else
     local expires = string.format('%.0f', now + ttl)

@@ -3,6 +3,7 @@
 -- is, the connection's `resultKeyPrefix`, then six values for each write: its kind, the name, and what the kind needs. Returns `Outdated`, or the indexes of
 -- the refused writes.
 --include keys.lua
+--include ../../redis/reserve.lua
 --include ../../sent-canvases/redis/records.lua
 --include ../../sent-canvases/redis/unlist.lua
 local index = string.sub(heads, 1, -#'heads' - 1)
@@ -29,6 +30,12 @@ local function replaceByTombstone(prefix, name, run48)
 end
 
 if (redis.call('GET', revision) or '') ~= ARGV[1] then return 'Outdated' end
+-- New runs may use only half of the reserve. The rest is for finishing them.
+local share = 1
+for at = 7, #ARGV, 6 do
+  if ARGV[at] == 'Add' then share = 0.5 end
+end
+useReserve(revision, share)
 redis.call('SET', revision, ARGV[2])
 local now, refused = ARGV[3], {}
 redis.call('ZREMRANGEBYSCORE', taken, '-inf', '(' .. ARGV[5])

@@ -3,6 +3,7 @@ import { setTimeout as after } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { entries } from '#core/base/json-span.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
+import { withReserve, writeWithReserve, type RedisCommand } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { ResultStoreUnavailable } from '../result-store.ts';
 import { OlderPlace } from './older-place.ts';
@@ -20,7 +21,8 @@ const LOOK_AGAIN_MS = 200;
  * 1 to that reporter, 0 while members are missing, -1 if the body was sent, and -2 while another reporter has claimed it.
  * KEYS: .j .t .s .d, the group's key, .c. ARGV: member, entry, score, seconds to live, seconds of a claim, token.
  */
-const reportChord = redisScript(`
+const reportChord = redisScript(
+  withReserve(`
 if redis.call('GET', KEYS[6]) == 'done' then return -1 end
 if redis.call('SISMEMBER', KEYS[4], ARGV[1]) == 0 then
   redis.call('ZADD', KEYS[1], ARGV[3], ARGV[2])
@@ -32,7 +34,8 @@ local size = redis.call('GET', KEYS[3])
 if not size or count ~= tonumber(size) + tonumber(redis.call('GET', KEYS[2]) or '0') then return 0 end
 if redis.call('SET', KEYS[6], ARGV[6], 'NX', 'EX', ARGV[5]) then return 1 end
 return -2
-`);
+`),
+);
 
 /**
  * Marks a chord as finished, unless another reporter has claimed the body. KEYS: .c .j .t .s .d. ARGV: token, seconds.
@@ -79,9 +82,12 @@ export class RedisChordCounter {
   async expect(groupId: string, members: number, nesting?: string): Promise<void> {
     await this.#everywhere(async (keyPrefix) => {
       const key = keyPrefix + groupId;
-      const call = this.#client.multi().del(`${key}.c`).set(`${key}.s`, String(members), 'EX', RESULT_EXPIRES_SECONDS);
-      if (nesting !== undefined) call.set(key, `{"result": ${nesting}}`, 'EX', RESULT_EXPIRES_SECONDS);
-      await answered(call.exec());
+      const writes: RedisCommand[] = [
+        ['SET', `${key}.s`, members, 'EX', RESULT_EXPIRES_SECONDS],
+        ['DEL', `${key}.c`],
+      ];
+      if (nesting !== undefined) writes.push(['SET', key, `{"result": ${nesting}}`, 'EX', RESULT_EXPIRES_SECONDS]);
+      await answered(writeWithReserve(this.#client, writes));
     });
   }
 

@@ -2,6 +2,7 @@ import type { Redis } from 'ioredis';
 import { openPartsKey } from '#core/attempts/open-parts.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { withReserve } from '../../redis/full-redis.ts';
 import { isNotPermitted } from '../../redis/not-permitted.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { isWrongType } from '../../redis/wrong-type.ts';
@@ -39,7 +40,7 @@ export interface RedisResultStoreOptions {
   readonly expiresSeconds?: number;
 }
 
-const storeResults = redisScript(storeScript);
+const storeResults = redisScript(withReserve(storeScript));
 const glanceAtResults = redisScript(glanceScript);
 const readSmallHash = redisScript(
   `return redis.call('HLEN', KEYS[1]) <= 10000 and redis.call('HGETALL', KEYS[1]) or {}`,

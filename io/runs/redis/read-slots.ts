@@ -4,6 +4,7 @@ import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import { keptField } from '#core/workflow/state/kept-field.ts';
 import { answered } from '../../brokers/redis/answered.ts';
+import { redisScript } from '../../redis/redis-script.ts';
 import { RunKeys } from '../run-keys.ts';
 import { decodeRun48, decodeStored } from './stored-reply.ts';
 
@@ -22,12 +23,14 @@ export interface ReadSlots extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {
 
 const textsPerCall = 100;
 
+/** A script, because a full Redis refuses even a MULTI that only reads. */
+const readHeadAndSlots = redisScript(`return {redis.call('HGETALL', KEYS[1]), redis.call('GET', KEYS[2])}`);
+
 /** Reads head and slots at one moment. Undefined if the run is missing. Throws `BrokerUnavailable`. */
 export async function readSlots({ client, prefix, uid }: RunPlace): Promise<ReadSlots | undefined> {
   const keys = new RunKeys(prefix);
-  const replies = await answered(client.multi().hgetall(keys.head(uid)).getBuffer(keys.slots(uid)).exec());
-  const [head, slots] = (replies ?? []).map(([, reply]) => reply);
-  const fields = Object.entries((head ?? {}) as Record<string, string>).flat();
+  const reading = readHeadAndSlots.runForBytes(client, [keys.head(uid), keys.slots(uid)], []);
+  const [fields, slots] = (await answered(reading)) as unknown[];
   const stored = decodeStored([fields, slots, [], []]);
   return stored === undefined ? undefined : { ...stored, run48: decodeRun48(fields) };
 }

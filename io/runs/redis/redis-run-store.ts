@@ -8,6 +8,7 @@ import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
 import { keptField } from '#core/workflow/state/kept-field.ts';
 import { addressesOf } from '../../brokers/redis/queue-address.ts';
 import { QueueLists } from '../../brokers/redis/queue-lists.ts';
+import { withBoundedWrites, withReserve, writeBounded } from '../../redis/full-redis.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { afterlifeSeconds, run48Candidates, RunKeys } from '../run-keys.ts';
 import { RunStoreUnavailable, type BeginAnswer, type BeginRequest, type RunKey, type RunStore } from '../run-store.ts';
@@ -26,10 +27,10 @@ const revisionsPerCall = 1_000;
 const textsPerCall = 1_000;
 
 const scripts = {
-  begin: redisScript(beginScript),
-  advance: redisScript(advanceScript),
-  restore: redisScript(restoreScript),
-  end: redisScript(endScript),
+  begin: redisScript(withReserve(beginScript)),
+  advance: redisScript(withReserve(advanceScript)),
+  restore: redisScript(withReserve(restoreScript)),
+  end: redisScript(withBoundedWrites(endScript)),
   revisions: redisScript(revisionsScript),
   read: redisScript(readScript),
 };
@@ -68,7 +69,8 @@ export class RedisRunStore implements RunStore {
   }
 
   async takeShard(shard: number): Promise<number> {
-    return guarded(() => this.#client.incr(this.#keys.fence(shard)));
+    const [fence] = await guarded(() => writeBounded(this.#client, [['INCR', this.#keys.fence(shard)]]));
+    return Number(fence);
   }
 
   async begin({ uid, fence, planVersion, digest, mustExist }: BeginRequest): Promise<BeginAnswer> {

@@ -5,6 +5,7 @@
 -- the step, its outcome, the key of the result under its encoded id, and '1' for a member of a chord or else ''.
 -- Returns a `ClaimVerdict` for each.
 --include records.lua
+--include ../../redis/bounded-writes.lua
 
 local prefix, verdicts, doneByIndex, hasFlagged = ARGV[1], {}, {}, {}
 local now
@@ -52,6 +53,7 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
   return 'Granted'
 end
 
+allowBoundedWrites(recordKey(prefix, ''))
 for at = 2, #ARGV, 5 do
   verdicts[#verdicts + 1] = decide(ARGV[at], ARGV[at + 1], ARGV[at + 2], ARGV[at + 3], ARGV[at + 4] ~= '')
 end

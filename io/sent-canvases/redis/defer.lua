@@ -1,7 +1,9 @@
 -- Puts a live run into the backlog. ARGV: the connection's `resultKeyPrefix`, the beginning of the indexes, the name, and
 -- its member in the backlog.
 --include records.lua
+--include ../../redis/bounded-writes.lua
 local prefix, index, name, member = unpack(ARGV)
+allowBoundedWrites(index)
 local run48 = redis.call('ZSCORE', index .. 'driven', name) and redis.call('HGET', index .. 'records', name)
 local key = run48 and recordKey(prefix, run48)
 if not key or redis.call('EXISTS', key) == 0 or redis.call('HSETNX', key, 'backlog', member) == 0 then return 0 end

@@ -3,8 +3,11 @@
 -- finished runs are kept; how many names are remembered; and the `FinishedRun`s as JSON. Returns the names of those that were live.
 --include records.lua
 --include unlist.lua
+--include ../../redis/reserve.lua
 
 local prefix, index, results, maxFinished, maxNames = unpack(ARGV, 1, 5)
+-- In a full Redis, runs that have succeeded make room for those that wait.
+if isRedisFull(index) then maxFinished = 0 end
 local now, names, byName, ready, finished, entries = nowMs(), {}, {}, {}, {}, {}
 for at, run in ipairs(cjson.decode(ARGV[6])) do names[at], byName[run.name] = run.name, run end
 for _, run in ipairs(recordsNamed(prefix, index, names)) do

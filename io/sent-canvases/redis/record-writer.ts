@@ -5,13 +5,16 @@ import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { addRecordsLua, removeRecordsLua, requestOfRecordLua } from '../../brokers/lua-scripts.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import type { ObjectlessRequest } from '../../objectless/run-queries.ts';
+import { ADMISSION_SHARE, withReserve } from '../../redis/full-redis.ts';
 import { JoinedCalls } from '../../redis/joined-calls.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { RedisChordCounter } from '../../results/redis/redis-chord-counter.ts';
 import type { AddVerdict, NewRecord } from '../record-store.ts';
 import { backlogMember } from './record-text.ts';
 
-const addRecords = redisScript(addRecordsLua);
+const addFromClient = redisScript(addRecordsLua);
+/** The operator's canvases are in Redis already, and leave their queue once they have a record. */
+const addFromQueue = redisScript(withReserve(addRecordsLua, 'ARGV[2]', ADMISSION_SHARE));
 const requestOfRecord = redisScript(requestOfRecordLua);
 const removeRecords = redisScript(removeRecordsLua);
 
@@ -36,6 +39,7 @@ export class RecordWriter {
   constructor(place: RecordLocation, ruleOf: string) {
     const { client, prefix, indexPrefix } = place;
     const start = [prefix, indexPrefix, ruleOf, resultKeysOf(prefix)];
+    const addRecords = ruleOf === '' ? addFromQueue : addFromClient;
     this.#place = place;
     this.#chords = new RedisChordCounter(client, prefix);
     this.#adds = new JoinedCalls(

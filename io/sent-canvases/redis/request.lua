@@ -2,11 +2,13 @@
 -- once, also while no operator runs. ARGV: the connection's `resultKeyPrefix`, the beginning of the indexes, the name, and
 -- the request. Returns 0 if there is no such record.
 --include records.lua
+--include ../../redis/bounded-writes.lua
 local prefix, index, name, request = unpack(ARGV)
 local run48 = redis.call('HGET', index .. 'records', name)
 local key = run48 and recordKey(prefix, run48)
 if not key or redis.call('EXISTS', key) == 0 then return 0 end
 if request ~= 'Workflow' and redis.call('HGET', key, 'owner') == 'Finished' then return 1 end
+allowBoundedWrites(key)
 local last = redis.call('ZRANGE', index .. 'asked', -1, -1, 'WITHSCORES')[2] or 0
 redis.call('ZADD', index .. 'asked', last + 1, request .. ' ' .. name)
 if request == 'Cancel' then redis.call('HSET', key, 'owner', 'Operator', 'cancelled', '1') end

@@ -2,6 +2,7 @@ import type { Redis } from 'ioredis';
 import type { JsonText } from '#core/base/json-text.ts';
 import { countJoinedLua } from '#io/brokers/lua-scripts.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
+import { withReserve } from '../../redis/full-redis.ts';
 import type { JoinBooks } from '../join-books.ts';
 
 /** A hash below the prefix of the results. */
@@ -20,7 +21,9 @@ export class RedisJoinBooks implements JoinBooks {
   }
 
   async count(run: string, key: string, member: string, bytes: number): Promise<number> {
-    return Number(await this.#redis.eval(countJoinedLua, 1, this.#prefix + joinCountsKey(run), key, member, bytes));
+    return Number(
+      await this.#redis.eval(withReserve(countJoinedLua), 1, this.#prefix + joinCountsKey(run), key, member, bytes),
+    );
   }
 
   async kept(run: string, fields: readonly string[]): Promise<readonly (JsonText | undefined)[]> {

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
+import { writeBounded, writeWithReserve } from '../../redis/full-redis.ts';
 import { pathOf, ValueStoreFailure, type ValuePlace, type ValueStore } from '../value-store.ts';
 
 /** Two sets below the prefix of the results: the runs that may have values, and those that workers are to clear. */
@@ -36,7 +37,7 @@ export class ValueBooks {
   }
 
   async enter(run: string): Promise<void> {
-    await this.#redis.sadd(this.#key, run);
+    await writeWithReserve(this.#redis, [['SADD', this.#key, run]]);
   }
 
   runs(): Promise<readonly string[]> {
@@ -50,7 +51,10 @@ export class ValueBooks {
   /** Asks workers to delete the values of this run. */
   async leaveToWorkers(run: string): Promise<void> {
     const entry = `${run} ${randomUUID()}`;
-    await this.#redis.multi().srem(this.#key, run).sadd(this.#leftKey, entry).exec();
+    await writeBounded(this.#redis, [
+      ['SREM', this.#key, run],
+      ['SADD', this.#leftKey, entry],
+    ]);
   }
 
   async anyLeft(): Promise<LeftValues | undefined> {

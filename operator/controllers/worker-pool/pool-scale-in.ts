@@ -1,6 +1,6 @@
 import type { ScalingSpec } from '#core/scaling/decide.ts';
 import { planScaleIn, type ScaleInPlan } from '#core/scaling/scale-in.ts';
-import { failureOf, type OpenConnection } from '../../connections/connection-state.ts';
+import { isOpenToWorkers, type OpenConnection } from '../../connections/connection-state.ts';
 import { deletionCostAnnotation, type WorkerPod } from '../../observed/worker-pods.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { PodAnnotator } from './pod-annotator.ts';
@@ -41,7 +41,7 @@ export class PoolScaleIn {
   ): Promise<ScaleInPlan> {
     const most = spec.kind === 'Fixed' ? spec.replicas : spec.maxReplicas;
     const isKnown = workers !== undefined && connection?.state === 'Ready';
-    if (!isKnown || (failureOf(connection) !== undefined && wanted < replicas)) {
+    if (!isKnown || (!isOpenToWorkers(connection) && wanted < replicas)) {
       return { resting: [], costs: new Map(), replicas: Math.max(wanted, Math.min(replicas, most)) };
     }
     for (const { uid, restMs } of workers) if (restMs === 0) this.#resumed.delete(uid);

@@ -5,7 +5,7 @@ import { usualStartMs } from '#core/scaling/pod-start.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
-import { failureOf } from '../../connections/connection-state.ts';
+import { failureOf, isOpenToWorkers, type ConnectionState } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { type ConnectionMounts, mountsIn, mountsOf } from '../../desired/connection-volume.ts';
 import { buildDeployment } from '../../desired/deployment.ts';
@@ -204,8 +204,7 @@ export class WorkerPoolController implements Controller {
 
 /** No worker may start while the connection is not ready or refuses its work. Running workers are left alone. */
 function startable(replicas: number, { connection, currentReplicas }: PoolObservation): number {
-  const mayStart = connection?.state === 'Ready' && failureOf(connection) === undefined;
-  return mayStart ? replicas : Math.min(currentReplicas, replicas);
+  return isOpenToWorkers(connection) ? replicas : Math.min(currentReplicas, replicas);
 }
 
 /**
@@ -226,7 +225,15 @@ function problemOf(seen: PoolObservation, applied: Result<Deployment, PoolProble
   if (!applied.ok) return applied.error;
   const failure = failureOf(seen.connection);
   if (!seen.queues.ok || failure === undefined) return undefined;
-  return { reason: 'ConnectionNotReady', message: `connection ${seen.queues.value.ref.name}: ${failure.message}` };
+  const message = `connection ${seen.queues.value.ref.name}: ${failure.message}${effectOfFullRedis(seen.connection)}`;
+  return { reason: 'ConnectionNotReady', message };
+}
+
+function effectOfFullRedis(state: ConnectionState | undefined): string {
+  const refusal = state?.state === 'Ready' ? state.refusal : undefined;
+  if (refusal?.isFull !== true) return '';
+  if (refusal.hasReserve === true) return '. Pods still start and work off the backlog';
+  return '. Its reserve is used up too, so a finished task whose result is larger than its message waits with both. Nothing is lost: raise maxmemory, delete stored results or purge a queue';
 }
 
 /**

@@ -1,9 +1,15 @@
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
-import { type ConnectionState, failureOf, type OpenConnection } from '../../connections/connection-state.ts';
+import {
+  type ConnectionState,
+  failureOf,
+  hasReserve,
+  type OpenConnection,
+} from '../../connections/connection-state.ts';
 import type { Router } from '../../runs/ports/route.ts';
 import type { RunEngine } from '../../runs/run-engine.ts';
+import { sentCanvasOf } from '../canvas/canvas-workflow.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import type { PlannedWorkflow } from './workflow-plan.ts';
 import { runRouter, type Routes } from './workflow-router.ts';
@@ -35,7 +41,7 @@ export function homeOf(workflow: Workflow, outline: RunOutline, deps: HomeDeps):
   const name = workflow.status?.home?.connection ?? firstConnection(namespace, outline, deps);
   if (typeof name !== 'string') return { ...name, againMs: waitMs };
   const state = deps.connections.get({ namespace, name });
-  const error = homeError(name, state);
+  const error = mayUseReserve(workflow, state) ? undefined : homeError(name, state);
   if (error !== undefined) return { ...error, againMs: waitMs };
   if (state.state !== 'Ready') {
     return { reason: 'Pending', message: `connection ${name} is being opened`, againMs: openingMs };
@@ -53,6 +59,11 @@ interface HomeError {
 /** Why runs cannot be stored on a connection. Undefined if they can, or if the connection is still being opened. */
 function homeError(name: string, state: ConnectionState): HomeError | undefined {
   return state.state === 'Ready' && state.refusal?.isHome !== true ? undefined : sendingError(name, state);
+}
+
+/** The reserve of a full Redis is for work that is there already: runs that have begun, and canvases from its queues. */
+function mayUseReserve(workflow: Workflow, state: ConnectionState): boolean {
+  return hasReserve(state) && (workflow.status?.home !== undefined || sentCanvasOf(workflow) !== undefined);
 }
 
 /** Why a run cannot be stored on its connection, or cannot send tasks there. */

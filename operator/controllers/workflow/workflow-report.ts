@@ -16,6 +16,7 @@ import {
   type StatusContext,
 } from '#core/workflow/status/status.ts';
 import { endNeverStarted } from '#core/workflow/status/never-started.ts';
+import { hasReserve } from '../../connections/connection-state.ts';
 import type { RunDriver } from '../../runs/driver/run-driver.ts';
 import { reportOf } from '../../runs/driver/run-report.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -51,7 +52,9 @@ export function runStatus(
  */
 function troubleOfHome({ metadata, status }: Workflow, { connections }: RunReportDeps): RunReport['error'] {
   const name = status?.home?.connection;
-  return name === undefined ? undefined : sendingError(name, connections.get({ namespace: metadata.namespace, name }));
+  if (name === undefined) return undefined;
+  const state = connections.get({ namespace: metadata.namespace, name });
+  return hasReserve(state) ? undefined : sendingError(name, state);
 }
 
 function lostInAll(before: LostStatus | undefined, { losses }: RunDriver): LostStatus | undefined {

@@ -64,7 +64,8 @@ class ResultsOfGivenIds:
             return
         # From Celery 5.7 on, a failure may bring its own expiry. 0 means never.
         expires = (backend.expires if not args or args[0] is None else args[0]) or None
-        with backend.client.pipeline(transaction=False) as pipe:
+        # A transaction, or a full Redis would refuse both results and still announce them.
+        with backend.client.pipeline() as pipe:
             pipe.set(second_key, value, ex=expires).set(key, value, ex=expires)
             pipe.publish(key, value).execute()
         self.second_keys.pop(key, None)

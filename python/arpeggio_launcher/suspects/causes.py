@@ -7,6 +7,7 @@ import time
 from typing import TYPE_CHECKING, Any, Mapping
 
 from .. import shared_with_operator as shared
+from ..full_redis.refused_calls import write_bounded
 
 if TYPE_CHECKING:
     from redis import Redis
@@ -15,7 +16,7 @@ if TYPE_CHECKING:
 def note_start(client: Redis, prefix: str, pod_uid: str, start: int) -> None:
     """By this time the operator finds the container of this worker."""
     key, old = prefix + shared.LIVES_KEY + pod_uid, start - shared.KEPT_STARTS
-    client.hset(key, str(start), int(time.time() * 1000))
+    write_bounded(client, ('HSET', key, start, int(time.time() * 1000)))
     if old > 0:
         client.hdel(key, str(old), f'{shared.CAUSE_FIELD}{old}')
 

@@ -106,6 +106,11 @@ class RedisClient {
     if (runId !== this.runId) throw new Error('the connection is broken');
   }
 
+  /** The keeper's only script: whether a full server has reserve left. */
+  eval(): Promise<number> {
+    return this.#link.call('probe the reserve', () => 1).catch(() => 0);
+  }
+
   disconnect(): void {
     this.#isOver = true;
   }

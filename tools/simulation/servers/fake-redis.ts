@@ -17,8 +17,8 @@ export type Remains =
 /** Who puts a message into a queue. `Starter` is the operator as the sender of a worker-driven run. */
 export type Publisher = 'Engine' | 'Starter' | 'Client' | 'Worker';
 
-/** What it refuses while it answers: what needs memory, or all that writes. */
-type Refused = 'Growth' | 'Writes';
+/** What it refuses while it answers: new work and optional records, all that needs memory, or all that writes. */
+type Refused = 'NewWork' | 'Growth' | 'Writes';
 
 /** Calls that change nothing, or only tell others something. */
 const reading: ReadonlySet<string> = new Set([
@@ -26,18 +26,27 @@ const reading: ReadonlySet<string> = new Set([
   ...['find messages', 'ask', 'revoke', 'read depths', 'read the ledger', 'look for a lease'],
   ...['read canvases', 'read objectless', 'read held ids', 'read past runs', 'read chord'],
 ]);
-/** Calls that need no memory. */
-const shrinking: ReadonlySet<string> = new Set([
-  'withdraw',
-  'acknowledge',
-  'clearOutbox',
-  'resume',
-  'tend lines',
-  'end survivor',
-  'remove canvas',
-  'trim objectless',
-  'poll objectless',
-  'finish chord',
+/** Calls that a full Redis never refuses: they free memory, or their writes are bounded (`bounded-writes.lua`). */
+const bounded: ReadonlySet<string> = new Set([
+  ...[
+    'withdraw',
+    'clearOutbox',
+    'end',
+    'takeShard',
+    'forget results',
+    'keep in cache',
+    'drop from cache',
+    'peek at cache',
+  ],
+  ...['register', 'claim', 'acknowledge', 'hand back', 'retire', 'take back', 'rest', 'resume', 'set rules'],
+  ...['tend lines', 'end survivor', 'ask where known', 'answer', 'claim step', 'finish chord', 'remove canvas'],
+  ...['trim', 'poll', 'finish', 'defer', 'ask', 'request', 'remove'].map((method) => `${method} objectless`),
+]);
+/** Calls that a full Redis takes until its reserve is used up (`reserve.lua`). */
+const withinReserve: ReadonlySet<string> = new Set([
+  ...['begin', 'advance', 'restore', 'publish', 'publish again', 'store result', 'store results', 'probe the reserve'],
+  ...['publish next', 'expect chord', 'report to chord', 'find in cache'],
+  ...['write', 'add', 'freeze'].map((method) => `${method} objectless`),
 ]);
 
 interface Operation {
@@ -112,7 +121,8 @@ export class FakeRedis implements Server {
   refusalOf(what: string): string | undefined {
     if (this.refused === undefined || reading.has(what)) return undefined;
     if (this.refused === 'Writes') return "READONLY You can't write against a read only replica.";
-    return shrinking.has(what) ? undefined : "OOM command not allowed when used memory > 'maxmemory'.";
+    const isTaken = bounded.has(what) || (this.refused === 'NewWork' && withinReserve.has(what));
+    return isTaken ? undefined : "OOM command not allowed when used memory > 'maxmemory'.";
   }
 
   /** Goes away at once; every connection breaks. What it will remember is decided when it comes back. */

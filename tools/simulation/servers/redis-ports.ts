@@ -130,7 +130,12 @@ export function linkedCache(redis: FakeRedis, link: Link): RunsCache {
     store: {
       find: (questions) => link.call('find in cache', () => redis.change(({ cache }) => cache.find(questions))),
       peek: (questions) => link.call('peek at cache', () => redis.change(({ cache }) => cache.peek(questions))),
-      keep: (entries) => link.call('keep in cache', () => redis.change(({ cache }) => cache.keep(entries))),
+      keep: (entries) =>
+        link.call('keep in cache', () =>
+          redis.refused === undefined
+            ? redis.change(({ cache }) => cache.keep(entries))
+            : { refused: entries.length, evicted: 0 },
+        ),
       dropValues: (folders) =>
         link.call('drop from cache', () => redis.change(({ cache }) => cache.dropValues(folders))),
     },

@@ -21,6 +21,8 @@
 --   request.now            optional: the time in seconds, for a book that goes by its worker's clock
 --   request.messages       each with its `tag` and its `call`, and what the script names
 
+--include ../../../redis/reserve.lua
+
 local book, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
@@ -38,6 +40,15 @@ end
 
 -- Whole seconds: Redis would parse every fraction in a small sorted set for each member that it adds.
 local function now() return request.now or serverTime()[1] end
+
+-- Like `redis.call`. After a refusal it calls `allow`, a function for a full Redis, and tries again. So a plain task pays
+-- no command for that while there is memory.
+local function callOrAllow(allow, ...)
+  local reply = redis.pcall(...)
+  if type(reply) ~= 'table' or not reply.err then return reply end
+  allow(book)
+  return redis.call(...)
+end
 
 local function keyOf(message)
   message.key = message.key or prefix .. 'arp:call:' .. message.call

@@ -16,7 +16,7 @@ local AWAITED_SECONDS = 3600
 local function write(message, seconds, ...)
   local digits = string.format('%d', seconds > 0 and seconds or FREE_SECONDS)
   local text = (seconds > 0 and 'Over ' .. digits or 'Free') .. '\n' .. book .. '\n' .. message.tag
-  return redis.call('SET', keyOf(message), text, 'EX', digits, ...)
+  return callOrAllow(allowBoundedWrites, 'SET', keyOf(message), text, 'EX', digits, ...)
 end
 
 local function noteFinished(message)
@@ -35,7 +35,7 @@ local function noteFinished(message)
 end
 
 for at, message in ipairs(request.messages) do
-  if (ARGV[at + 2] or '') ~= '' then redis.call('RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
+  if (ARGV[at + 2] or '') ~= '' then callOrAllow(allowBoundedWrites, 'RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
   if message.call then noteFinished(message) end
   if message.leavesBook then
     redis.call('HDEL', book, message.tag, message.tag .. RELEASED)

@@ -32,6 +32,7 @@ local function keep(message, entry)
   return true
 end
 
+allowBoundedWrites(book)
 local answers = {}
 for at, message in ipairs(request.messages) do answers[at] = keep(message, ARGV[at + 2]) end
 return cjson.encode(answers)

@@ -21,6 +21,10 @@ local MAX_WITHDRAWN = 500
 
 local rules, marked, revoked = prefix .. 'RULES_KEY', prefix .. 'MARKED_KEY', prefix .. 'REVOKED_KEY'
 
+-- While Redis is full there is no permit, so that `take.lua` decides whether a task begins.
+local isFull = isRedisFull(book)
+if isFull then allowBoundedWrites(book) end
+
 for at, message in ipairs(request.messages) do
   redis.call('HSET', book, message.tag, ARGV[at + 2])
   redis.call('ZADD', index, now(), message.tag)
@@ -33,7 +37,7 @@ for queue, count in pairs(request.taken) do countTaken(rules, queue, count) end
 
 local queues, withdrawn = {}, {}
 local isResting = redis.call('EXISTS', prefix .. 'arp:rest:' .. worker.pod) == 1
-if not isResting and redis.call('ZCARD', marked) + redis.call('ZCARD', revoked) <= MAX_WITHDRAWN then
+if not (isResting or isFull) and redis.call('ZCARD', marked) + redis.call('ZCARD', revoked) <= MAX_WITHDRAWN then
   withdrawn = redis.call('ZRANGE', marked, 0, -1)
   for _, member in ipairs(redis.call('ZRANGE', revoked, 0, -1)) do withdrawn[#withdrawn + 1] = member end
   for _, queue in ipairs(request.queues) do
@@ -42,6 +46,5 @@ if not isResting and redis.call('ZCARD', marked) + redis.call('ZCARD', revoked) 
     if not rule or string.find(rule, '^0 0 0') then queues[#queues + 1] = queue end
   end
 end
--- A full server refuses this write, so the permit is not renewed while results cannot be stored.
 if #queues > 0 then redis.call('SET', prefix .. 'BATCHING_KEY' .. request.incarnation, '1', 'EX', BATCHING_SECONDS) end
 return cjson.encode({queues = queues, withdrawn = withdrawn, lastCopy = redis.call('GET', prefix .. 'LAST_COPY_KEY') or ''})

@@ -56,7 +56,7 @@ local function refusalOfFirst(message, state, keeper)
   local mayBeOvertaken = copies > (message.knownCopies or 0)
     or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
   if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
-  -- A server that is full could not store a result. It refuses this, which changes nothing, but no write after a removal.
+  -- A full Redis without reserve refuses this, which changes nothing, but no write after a removal.
   redis.call('SET', keyOf(message) .. ':none', '', 'XX')
   -- If this call has to go back to its queue, the end of the earlier one must not stop it.
   if state.over then redis.call('DEL', keyOf(message)) end
@@ -72,9 +72,12 @@ end
 -- As `hasKeyRules` in `open-lines.lua`, which is too long to be included here.
 local function isParked(queue) return string.find(redis.call('HGET', rules, queue) or '', '{', 1, true) ~= nil end
 
+-- A message from RabbitMQ is new to Redis, so it may use only half of the reserve. The rest is for its result.
+local function admit(key) useReserve(key, 0.5) end
+
 local taken, mayRun = {}, {verdict = 'Run'}
 local function enter(message, entry)
-  redis.call('HSET', book, message.tag, entry)
+  callOrAllow(admit, 'HSET', book, message.tag, entry)
   redis.call('ZADD', index, now(), message.tag)
   taken[message.queue] = (taken[message.queue] or 0) + 1
 end
@@ -92,6 +95,7 @@ local function takeWithCare(message, entry)
   local state = stateIn(redis.call('GET', keyOf(message)))
   -- A message that was returned through Redis is in the book already, and has its place.
   local isInBook = redis.call('HEXISTS', book, message.tag) == 1
+  if isInBook then allowBoundedWrites(book) else admit(book) end
   local isRepeated = isInBook and state.isHeld and isOwn(state, message)
   if not isInBook and isParked(message.queue) then return {verdict = 'Park'} end
   if not isRepeated then
@@ -114,6 +118,7 @@ end
 
 -- Its copies were dropped when it was parked. The note is for those that come later, and for `keep.lua`.
 local function noteLined(message)
+  allowBoundedWrites(book)
   if redis.call('HEXISTS', book, message.tag) == 1 then noteHeld(message) end
   return mayRun
 end

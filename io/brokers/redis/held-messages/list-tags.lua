@@ -6,10 +6,11 @@
 --   request.voidBelow  optional: the worker has given up a request for messages, which may still be on its way. From now
 --                      on, `take.lua` gives nothing to a request whose first number is below this one.
 
+--include ../../../redis/bounded-writes.lua
+
 local book, request = KEYS[1], cjson.decode(ARGV[1])
 if request.voidBelow and request.voidBelow > tonumber(redis.call('GET', request.void) or '0') then
-  -- A server that is full lets a script go on once it has written.
-  redis.call('HDEL', book, '')
+  allowBoundedWrites(book)
   redis.call('SET', request.void, string.format('%d', request.voidBelow), 'EX', 3600)
 end
 local tags = {}

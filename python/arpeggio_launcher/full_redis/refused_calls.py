@@ -1,0 +1,118 @@
+"""Catches the calls of redis-py that a full Redis has refused, and can repeat them within a script.
+
+Only clients whose connection pool has a handler are affected, so the application's own see the refusal. Redis has
+performed nothing of a refused command, script or transaction, so repeating it is safe. A pipeline without MULTI is
+never repeated.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Callable, Dict, List, NamedTuple, Sequence, Tuple
+
+from redis import ConnectionPool, Redis
+from redis.client import Pipeline
+from redis.exceptions import ResponseError
+
+from ..shared_with_operator import RUN_COMMANDS_LUA
+
+# See `io/redis/bounded-writes.lua` and `io/redis/reserve.lua`.
+BOUNDED, RESERVE = 'Bounded', 'Reserve'
+SCRIPT_COMMANDS = ('EVAL', 'EVALSHA')
+
+# The words of a command, and the options with which redis-py parses its reply.
+Command = Tuple[Sequence[Any], Dict[str, Any]]
+
+
+class RefusedCall(NamedTuple):
+    client: Redis
+    commands: Sequence[Command]
+    error: ResponseError
+
+    def names(self) -> list[str]:
+        return [words[0] for words, _ in self.commands]
+
+
+# Returns the replies, or raises.
+Handler = Callable[[RefusedCall], List[Any]]
+
+
+def is_redis_full(error: BaseException) -> bool:
+    """Releases of redis-py differ in the class of this error, and some remove its code `OOM`."""
+    return isinstance(error, ResponseError) and 'command not allowed when used memory' in str(error)
+
+
+def handle_refusals(pool: ConnectionPool, handler: Handler) -> None:
+    pool.arpeggio_on_full = handler
+    pool.arpeggio_scripts = {}
+
+
+def remember_script(register: Callable[..., Any], client: Redis, source: Any) -> Any:
+    """A refused EVALSHA has only the digest."""
+    script = register(client, source)
+    if isinstance(source, str) and hasattr(client.connection_pool, 'arpeggio_scripts'):
+        client.connection_pool.arpeggio_scripts[script.sha] = source
+    return script
+
+
+def execute_command(execute: Callable[..., Any], client: Redis, *words: Any, **options: Any) -> Any:
+    try:
+        return execute(client, *words, **options)
+    except ResponseError as error:
+        call = RefusedCall(client, [(words, options)], error)
+        if not _can_repeat(call):
+            raise
+    return client.connection_pool.arpeggio_on_full(call)[0]
+
+
+def execute_transaction(execute: Callable[..., Any], pipe: Pipeline, *args: Any, **kwargs: Any) -> Any:
+    # redis-py forgets both when the call ends. A script cannot keep the promise of WATCH.
+    commands, is_repeatable = pipe.command_stack, pipe.transaction and not pipe.watching
+    try:
+        return execute(pipe, *args, **kwargs)
+    except ResponseError as error:
+        call = RefusedCall(pipe, commands, error)
+        if not (is_repeatable and _can_repeat(call)):
+            raise
+    return pipe.connection_pool.arpeggio_on_full(call)
+
+
+def run_in_script(client: Redis, commands: Sequence[Command], mode: str, own_key: str) -> list[Any]:
+    """Returns the replies as redis-py would. `own_key` is any key that the account may use."""
+    functions = ''
+    arguments: list[Any] = [mode, own_key]
+    for at, (words, _) in enumerate(commands):
+        if words[0] in SCRIPT_COMMANDS:
+            functions += f"scripts['{at}'] = function(KEYS, ARGV)\n{_source_of(client, words)}\nend\n"
+            words = ('EVALSHA', at, *words[2:])
+        arguments += [len(words), *words]
+    # A plain client adds no prefix a second time, and its pipeline does not lead back here.
+    with Redis(connection_pool=client.connection_pool).pipeline(transaction=False) as pipe:
+        pipe.eval('local scripts = {}\n' + functions + RUN_COMMANDS_LUA, 0, *arguments)
+        (replies,) = pipe.execute(raise_on_error=False)
+    if isinstance(replies, Exception):
+        raise replies
+    return [_parse(client, command, reply) for command, reply in zip(commands, replies)]
+
+
+def write_bounded(client: Redis, *commands: Sequence[Any]) -> list[Any]:
+    """For the start of a worker, when nothing of redis-py is replaced yet."""
+    return run_in_script(client, [(words, {}) for words in commands], BOUNDED, commands[0][1])
+
+
+def _can_repeat(call: RefusedCall) -> bool:
+    if not (is_redis_full(call.error) and hasattr(call.client.connection_pool, 'arpeggio_on_full')):
+        return False
+    sources = [_source_of(call.client, words) for words, _ in call.commands if words[0] in SCRIPT_COMMANDS]
+    return all(isinstance(each, str) and not each.startswith('#!') for each in sources)
+
+
+def _source_of(client: Redis, words: Sequence[Any]) -> object:
+    return words[1] if words[0] == 'EVAL' else client.connection_pool.arpeggio_scripts.get(words[1])
+
+
+def _parse(client: Redis, command: Command, reply: Any) -> Any:
+    (name, *_), options = command
+    if name == 'HGETALL':  # A script returns a list, also to a client that speaks RESP3 and expects a map.
+        return dict(zip(reply[::2], reply[1::2]))
+    callback = client.response_callbacks.get(name)
+    return callback(reply, **{key: value for key, value in options.items() if key != 'keys'}) if callback else reply
