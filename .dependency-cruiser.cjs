@@ -3,7 +3,7 @@ const rule = (name, from, to, comment) => ({ name, severity: 'error', comment, f
 
 /** The folders of a large part, from the ground up. The files beside them stand on all of them. */
 const rooms = {
-  'core/workflow': ['state', 'evaluate', 'values', 'decide', 'publish', 'recovery', 'status', 'small'],
+  'core/workflow': ['state', 'evaluate', 'values', 'decide', 'publish', 'recovery', 'status', 'small', 'retention'],
   'operator/runs': ['memory', 'ports', 'window', 'recovery', 'cache', 'run', 'stopping', 'driver', 'missing-messages'],
 };
 
@@ -170,9 +170,9 @@ module.exports = {
     ),
     rule(
       'nothing-imports-test',
-      { pathNot: '^(test/|vitest[.]config[.]ts|tools/(bench|checks|test-run|endurance/celery)/)' },
+      { pathNot: '^(test/|vitest[.]config[.]ts|tools/(bench|checks|test-run|endurance/(celery|memory))/)' },
       { path: '^test/' },
-      'Tests are leaves; only the benchmark, the endurance run of Celery pools, and what makes beforehand what tests need, use their servers.',
+      'Tests are leaves; only the benchmark, the endurance runs of Celery pools and of memory, and what makes beforehand what tests need, use their servers.',
     ),
     rule(
       'demo-takes-only-the-cluster',

@@ -7,6 +7,7 @@ import { openConnection } from './connections/open-connection.ts';
 import { readFromBroker, type DepthReader } from './depths/depth-reader.ts';
 import { engineOnRedis } from './engines/engine-on-redis.ts';
 import { resultsOnRedis } from './engines/results-on-redis.ts';
+import { retentionOnRedis } from './engines/retention-on-redis.ts';
 import type { RunHistoryOptions } from './history/run-history.ts';
 import { storeOnRedis } from './objectless/store-on-redis.ts';
 
@@ -17,6 +18,8 @@ export interface TermPorts {
   readonly objectlessOn: typeof storeOnRedis;
   /** Where the states of canvases are stored for their clients. */
   readonly resultsOn: (connection: OpenConnection) => ResultStore;
+  /** Absent if the stores keep ended runs for ever. */
+  readonly retentionOn?: typeof retentionOnRedis;
   readonly pastRuns: RunHistoryOptions['store'];
   readonly readDepths: DepthReader;
   /** Absent if the servers have no memory to report. */
@@ -32,6 +35,7 @@ export const realPorts: TermPorts = {
   engineOn: engineOnRedis,
   objectlessOn: storeOnRedis,
   resultsOn: resultsOnRedis,
+  retentionOn: retentionOnRedis,
   pastRuns: { add: addPastRuns, times: readPastTimes },
   readDepths: readFromBroker,
   readMemory,

@@ -1,5 +1,8 @@
-/** How long the keys of a run are kept after its end: seven days. */
+/** How long the keys of a run are kept after its end, unless its Workflow is deleted earlier: seven days. */
 export const afterlifeSeconds = 7 * 24 * 3600;
+
+/** How long they are kept at most after a run without an object was dropped. */
+export const droppedRunSeconds = 60;
 
 /** The names of a run's keys, under the connection's prefix. They must never change, because live runs use them. */
 export class RunKeys {
@@ -23,6 +26,16 @@ export class RunKeys {
 
   outbox(uid: string): string {
     return `${this.#prefix}arp:r:${uid}:x`;
+  }
+
+  /** What an ended run has in place of copies of results (`redis/retention/reference.lua`). */
+  references(uid: string): string {
+    return `${this.#prefix}arp:r:${uid}:p`;
+  }
+
+  /** The runs that a namespace has begun, until their state is deleted. `owner` is the UID of the namespace. */
+  index(owner: string): string {
+    return `${this.#prefix}arp:run-index:${owner}`;
   }
 
   /** The record of a worker-driven run (`io/sent-canvases/redis/records.lua`). */

@@ -65,8 +65,8 @@ export interface RunStore {
    */
   revisions(runs: readonly RunKey[]): Promise<readonly (number | undefined)[]>;
   /**
-   * Ends a run: it leaves registry and ledger, and all its keys expire after seven days. Until then no other run gets
-   * its 48 bits, because its results may still be found. Harmless when repeated.
+   * Ends a run: it leaves registry and ledger, and all its keys expire after seven days, unless `RunRetention` deletes
+   * them earlier. Meanwhile no other run gets its 48 bits, because its results may still be found. Harmless when repeated.
    */
   end(run: RunKey): Promise<void>;
   /** All runs in the registry of a shard. */

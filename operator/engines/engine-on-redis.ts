@@ -16,6 +16,7 @@ import type { RunLog, TaskImages } from '../runs/ports/run-ports.ts';
 import type { RunsMemory } from '../runs/memory/runs-memory.ts';
 import { cacheOnRedis, type CacheConfig } from './cache-on-redis.ts';
 import { resultsOnRedis } from './results-on-redis.ts';
+import { runOwnerOf } from './retention-on-redis.ts';
 
 export interface EngineOnRedisOptions {
   readonly log: Log;
@@ -54,6 +55,7 @@ export function engineOnRedis(
     store: new RedisRunStore({
       client: results,
       prefix: settings.resultKeyPrefix,
+      owner: runOwnerOf(connection),
       addressOf: addressesFrom(connection, options),
     }),
     results: resultsOnRedis(connection),

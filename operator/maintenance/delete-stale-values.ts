@@ -4,6 +4,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { isCacheFolder, runOfFolder } from '#core/celery/large-value.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { afterlifeSeconds } from '#io/runs/run-keys.ts';
+import { readReservations } from '#io/runs/redis/retention/reservations.ts';
 import { BookedValueStore, ValueBooks } from '#io/values/redis/value-books.ts';
 import { CachedValues } from '#io/cache/redis/cached-values.ts';
 import { objectStoreOf } from '../connections/object-store-of.ts';
@@ -13,10 +14,12 @@ import type { ConnectionWork, Job, JobDeps, JobScope } from './job.ts';
 const lookEveryMs = 5 * 60_000;
 /** Many Workflows may be deleted at about the same time, and a look may list them all. One look serves them all. */
 const gatherMs = 5_000;
+/** How soon to look again at a run whose state is about to be deleted. That may show that its results have expired. */
+const collectedMs = 10_000;
 
 /**
- * Deletes the large values of runs that nobody needs any more: their Workflow is gone, or ended so long ago that nothing
- * of the run is kept. Looks when a connection opens, after a Workflow was deleted, and every few minutes. So it also
+ * Deletes the large values of runs that nobody needs any more: their Workflow is gone and their results have expired, or
+ * they ended so long ago that nothing of the run is kept. Looks when a connection opens, after a Workflow was deleted, and every few minutes. So it also
  * finds what was left while no operator ran.
  */
 export const deleteStaleValues: Job = (deps, scopesIn) => ({
@@ -26,6 +29,9 @@ export const deleteStaleValues: Job = (deps, scopesIn) => ({
   onConnection: (scope) => (scope.connection.settings.values === undefined ? undefined : deleteOn(scope, deps)),
 });
 
+/** Finds the runs whose values nobody needs. */
+type StaleAmong = (runs: readonly string[]) => Promise<readonly string[]>;
+
 function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): ConnectionWork {
   const { config, log, nowMs } = deps;
   const books = new ValueBooks(connection.results, connection.settings.resultKeyPrefix);
@@ -33,9 +39,17 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
   const objects = objectStoreOf(connection, config);
   const store = objects === undefined ? undefined : new BookedValueStore(objects, books);
   let usersAtMs = -Infinity;
+  const staleAmong: StaleAmong = async (runs) => {
+    const orphans = await withoutListedOwner(runs, deps);
+    const reserved = await readReservations(connection.results, connection.settings.resultKeyPrefix, orphans);
+    if ([...reserved.values()].some(({ hasState }) => hasState)) runWithin(collectedMs);
+    const unread = orphans.filter((run) => !reserved.has(run));
+    // The local copy may lack a Workflow that has just been created, or that another operator drives.
+    return unread.length === 0 ? [] : notNeededBy(await deps.reflectors.workflows.listAfresh(), unread, nowMs());
+  };
   const look = async (): Promise<void> => {
     const folders = await books.runs();
-    for (const folder of await staleFolders(cached, folders, deps)) {
+    for (const folder of await staleFolders(cached, folders, staleAmong)) {
       if (isCacheFolder(folder)) await cached.forget(folder);
       // The operator mounts no volumes of users. The next worker that runs deletes the values there.
       await (store?.removeRun(folder) ?? books.leaveToWorkers(folder));
@@ -43,7 +57,7 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
     // This reads the users of every cached value, so the looks that follow deleted Workflows leave it out.
     if (nowMs() - usersAtMs < lookEveryMs - gatherMs) return;
     usersAtMs = nowMs();
-    await cached.dropStaleUsers(folders.filter(isCacheFolder), (runs) => staleRuns(runs, deps));
+    await cached.dropStaleUsers(folders.filter(isCacheFolder), staleAmong);
   };
   const message = 'large values that nobody needs could not be deleted; trying again in some minutes';
   runWithin(gatherMs);
@@ -59,26 +73,25 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
 async function staleFolders(
   cached: CachedValues,
   folders: readonly string[],
-  deps: JobDeps,
+  staleAmong: StaleAmong,
 ): Promise<readonly string[]> {
   const users = await cached.withoutEntry(folders.filter(isCacheFolder));
   const open = folders.filter((folder) => !isCacheFolder(folder) || users.has(folder));
   const runsOf = (folder: string): readonly string[] => [runOfFolder(folder), ...(users.get(folder) ?? [])];
-  const stale = new Set(await staleRuns([...new Set(open.flatMap(runsOf))], deps));
+  const stale = new Set(await staleAmong([...new Set(open.flatMap(runsOf))]));
   return open.filter((folder) => runsOf(folder).every((run) => stale.has(run)));
 }
 
-async function staleRuns(
+async function withoutListedOwner(
   runs: readonly string[],
   { reflectors, objectless, nowMs }: JobDeps,
 ): Promise<readonly string[]> {
+  return [...(await objectless.without(notNeededBy(reflectors.workflows.list(), runs, nowMs()), 'Any'))];
+}
+
+function notNeededBy(workflows: readonly Workflow[], runs: readonly string[], nowMs: number): readonly string[] {
   const isNeeded = (workflow: Workflow): boolean =>
-    isLive(workflow) || !(nowMs() - Date.parse(workflow.status?.finishedAt ?? '') > afterlifeSeconds * 1_000);
-  const without = (workflows: readonly Workflow[], among: readonly string[]): readonly string[] => {
-    const needed = new Set(workflows.filter(isNeeded).map(runUidOf));
-    return among.filter((run) => !needed.has(run));
-  };
-  const unknown = [...(await objectless.without(without(reflectors.workflows.list(), runs), 'Any'))];
-  // The local copy may lack a Workflow that has just been created, or that another operator drives.
-  return unknown.length === 0 ? [] : without(await reflectors.workflows.listAfresh(), unknown);
+    isLive(workflow) || !(nowMs - Date.parse(workflow.status?.finishedAt ?? '') > afterlifeSeconds * 1_000);
+  const needed = new Set(workflows.filter(isNeeded).map(runUidOf));
+  return runs.filter((run) => !needed.has(run));
 }

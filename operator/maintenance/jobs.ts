@@ -1,5 +1,6 @@
 import { answerUnknownTasks } from './answer-unknown-tasks.ts';
 import { checkValueStore } from './check-value-store.ts';
+import { collectRuns } from './collect-runs.ts';
 import { copyPastRuns } from './copy-past-runs.ts';
 import { countKeyedMessages } from './count-keyed-messages.ts';
 import { deleteStaleValues } from './delete-stale-values.ts';
@@ -41,6 +42,7 @@ export const jobs = {
   readQueueFacts,
   watchRedisMemory,
   checkValueStore,
+  collectRuns,
   deleteStaleValues,
   dropOldDeadLetters,
   finishDrops,

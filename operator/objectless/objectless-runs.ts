@@ -8,10 +8,12 @@ import type { SmallRunCounts } from '#core/telemetry/cluster-gauges.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
+import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
 import type { RecordStore } from '#io/sent-canvases/record-store.ts';
 import { connectionKeyOf, type ConnectionRef } from '../connections/connection-state.ts';
 import { withSpec, withStatus } from './changed-run.ts';
 import { ConnectionRuns } from './connection-runs.ts';
+import type { LiveShelf } from './live-shelf.ts';
 import { newRunOf, type NewRun } from './new-run.ts';
 import type { ObjectlessOptions } from './objectless-options.ts';
 import { tagIn, tagOf } from './objectless-uid.ts';
@@ -210,20 +212,18 @@ export class ObjectlessRuns {
     kind: 'Live' | 'Any',
   ): Promise<ReadonlySet<string> | undefined> {
     const { shelf } = [...this.#connections.values()].find((each) => each.tag === tag) ?? {};
-    const liveUids = (): string[] => [...(shelf?.runs.values() ?? [])].map(({ metadata }) => metadata.uid);
     const store = shelf?.store;
     if (shelf === undefined || store === undefined) {
       const isNamed = this.#options.reflectors.taskQueues
         .list()
         .some(({ metadata: { namespace }, spec }) => tagOf({ namespace, name: spec.connection }) === tag);
-      return isNamed ? undefined : new Set(liveUids());
+      return isNamed ? undefined : new Set(liveUidsOf(shelf));
     }
     try {
-      // In this order, because the engine may take a run over meanwhile.
-      const recorded = (await store.records.read(uids.map(run48Of))).flatMap((record) => record?.uid ?? []);
-      const needsStored = kind === 'Any' || (await store.look()).hasReleased;
-      await shelf.agree();
-      return new Set([...recorded, ...liveUids(), ...(needsStored ? await store.uids() : [])]);
+      // Tens of thousands of ended runs may be asked for, and only the others need a closer look.
+      const stored = new Set(kind === 'Any' ? await store.uids() : []);
+      const others = uids.filter((uid) => !stored.has(uid));
+      return others.length === 0 ? stored : await keptIn(shelf, store, others, kind);
     } catch {
       // A store that fails must not keep the runs of other namespaces from being swept.
       return undefined;
@@ -272,4 +272,21 @@ export class ObjectlessRuns {
     place.connect(state.state === 'Ready' ? state.connection : undefined);
     return place;
   }
+}
+
+function liveUidsOf(shelf: LiveShelf | undefined): readonly string[] {
+  return [...(shelf?.runs.values() ?? [])].map(({ metadata }) => metadata.uid);
+}
+
+async function keptIn(
+  shelf: LiveShelf,
+  store: ObjectlessStore,
+  uids: readonly string[],
+  kind: 'Live' | 'Any',
+): Promise<ReadonlySet<string>> {
+  // In this order, because the engine may take a run over meanwhile.
+  const recorded = (await store.records.read(uids.map(run48Of))).flatMap((record) => record?.uid ?? []);
+  const needsStored = kind === 'Any' || (await store.look()).hasReleased;
+  await shelf.agree();
+  return new Set([...recorded, ...liveUidsOf(shelf), ...(needsStored ? await store.uids() : [])]);
 }

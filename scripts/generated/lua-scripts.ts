@@ -25,7 +25,7 @@ import {
   REVOKED_MS,
 } from '#io/brokers/broker-keys.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#io/brokers/redis/list-contents.ts';
-import { afterlifeSeconds, RunKeys } from '#io/runs/run-keys.ts';
+import { afterlifeSeconds, droppedRunSeconds, RunKeys } from '#io/runs/run-keys.ts';
 import { ROOT } from '../command.ts';
 
 export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
@@ -86,6 +86,13 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   trimObjectless: 'io/objectless/redis/trim.lua',
   askObjectless: 'io/objectless/redis/ask.lua',
   readObjectless: 'io/objectless/redis/read.lua',
+  replaceCopies: 'io/runs/redis/retention/replace-copies.lua',
+  releaseReferences: 'io/runs/redis/retention/release-references.lua',
+  readRunTexts: 'io/runs/redis/retention/read-texts.lua',
+  finishCompaction: 'io/runs/redis/retention/finish-compaction.lua',
+  deleteRunResults: 'io/runs/redis/retention/delete-results.lua',
+  deleteRun: 'io/runs/redis/retention/delete-run.lua',
+  timesToLive: 'io/runs/redis/retention/times-to-live.lua',
   addPastRuns: 'io/history/redis/add-past-runs.lua',
   sendFromClient: 'io/brokers/redis/send-from-client.lua',
 };
@@ -132,6 +139,7 @@ const constants: Readonly<Record<string, number | string>> = {
   SURVIVOR_POLL_MS,
   CANVAS_RECORD_KEY: new RunKeys('').record(''),
   RECORD_SECONDS: afterlifeSeconds,
+  DROPPED_RUN_SECONDS: droppedRunSeconds,
   MAX_RECORD_BYTES: limits.liveSmallBytes,
 };
 

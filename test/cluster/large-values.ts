@@ -8,6 +8,7 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { CELERY_APP_IMAGE, WORKER_IMAGE } from '../../tools/cluster/images.ts';
 import { slotOf } from '../../tools/cluster/slot.ts';
 import { readState } from '../../tools/cluster/state.ts';
+import { expireResults } from '../support/expire-results.ts';
 import { startObjectStore } from '../support/object-store.ts';
 import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
 
@@ -20,12 +21,12 @@ export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): voi
     const spec = { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } };
     const claims = `/api/v1/namespaces/${lab.namespace}/persistentvolumeclaims`;
     await lab.stage.api.expect('POST', claims, { metadata: { name: 'values' }, spec });
-    await passValues(lab, { values: 'volume://values/results' });
+    const run48 = await passValues(lab, { values: 'volume://values/results' });
 
     const list = "import os; print(len(os.listdir('/etc/arpeggio/values/results')))";
     const countRuns = (): Promise<string> => lab.kubectl('exec', 'deployment/celery', '--', 'python', '-c', list);
     expect(await countRuns()).toBe('1\n');
-    await lab.kubectl('delete', 'workflow', 'passes');
+    await deleteExpired(lab, run48);
     await expect.poll(countRuns, { ...patiently, interval: 1_000 }).toBe('0\n');
     await lab.clear();
   });
@@ -39,7 +40,10 @@ export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): voi
     onTestFinished(() => store.stop());
     const way = await openWayFromPods(lab.stage.folder, new URL(store.endpoint));
     onTestFinished(way.close);
-    await passValues(lab, { ...store.keys, values: store.keys.values.replace(store.endpoint, way.origin) });
+    const run48 = await passValues(lab, {
+      ...store.keys,
+      values: store.keys.values.replace(store.endpoint, way.origin),
+    });
 
     const client = new AwsClient({ accessKeyId: store.accessKey, secretAccessKey: store.secretKey, service: 's3' });
     const storedSizes = async (): Promise<number[]> => {
@@ -49,7 +53,7 @@ export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): voi
     };
     // The text of each runtime, and the list of both, in which Python writes six bytes for each ü.
     expect((await storedSizes()).map((size) => Math.round(size / MIB)).toSorted()).toEqual([2, 2, 8]);
-    await lab.kubectl('delete', 'workflow', 'passes');
+    await deleteExpired(lab, run48);
     await expect.poll(storedSizes, patiently).toEqual([]);
 
     const refused = await lab.run('refused', { task: 'make_text', args: [2], queue: 'plain' });
@@ -58,8 +62,13 @@ export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): voi
   });
 }
 
-/** Adds these keys to the connection, and runs the Workflow `passes`, whose tasks hand each other large values. */
-async function passValues(lab: EffectsLab, keys: Readonly<Record<string, string>>): Promise<void> {
+async function deleteExpired(lab: EffectsLab, run48: string | undefined): Promise<void> {
+  await expireResults(lab.stage.redis, run48, `${lab.namespace}:`);
+  await lab.kubectl('delete', 'workflow', 'passes');
+}
+
+/** Adds these keys to the connection, and runs the Workflow `passes`, whose tasks hand each other large values. Returns its 48 bits. */
+async function passValues(lab: EffectsLab, keys: Readonly<Record<string, string>>): Promise<string | undefined> {
   const tasks = ['test/integration/celery/large.py', 'test/integration/tasks/value-tasks.ts'].map((path) =>
     join(REPOSITORY, path),
   );
@@ -90,6 +99,7 @@ async function passValues(lab: EffectsLab, keys: Readonly<Record<string, string>
     ],
   });
   expect(status).toMatchObject({ state: 'Succeeded', result: [[MIB, 2 * MIB]] });
+  return status.run;
 }
 
 /** The server listens on the loopback address. Pods reach this machine at its end of the cluster's virtual cable. */

@@ -128,8 +128,6 @@ describe('kubectl get pastworkflows', () => {
       failures: [{ path: 'spec.chain[0]', type: 'RangeError' }],
       spec: { chain: [{ task: 'fickle', args: ['shut'] }, { task: 'add' }] },
     });
-    const tasks = await itemsOf('workflowtasks', '-l', 'workflow=broken');
-    expect(tasks).toMatchObject([{ state: 'Failed', errorMessage: 'shut is not open' }, { state: 'Skipped' }]);
     const report = JSON.parse(await kubectl('get', 'pastworkflow', 'report', '-o', 'json')) as object;
     expect(report).toMatchObject({ state: 'Succeeded', steps: [{ task: 'add' }, { task: 'gate' }] });
     const [titles, ...rows] = (await kubectl('get', 'pastworkflows', '--chunk-size=1')).trim().split('\n');

@@ -13,6 +13,7 @@ import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import type { InstalledChart } from '../support/chart.ts';
 import { objectPath, readObject, untilCondition } from '../support/conditions.ts';
+import { expireResults } from '../support/expire-results.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
 import { startObjectStore, type ObjectStore } from '../support/object-store.ts';
 import { startTestOperator } from '../support/operator.ts';
@@ -67,6 +68,14 @@ function stored(status: WorkflowStatus): Promise<Buffer | undefined> {
   return objectOf(status).get();
 }
 
+/** Deletes a Workflow whose results have expired. */
+async function drop(name: string): Promise<void> {
+  const client = new Redis(redis.url);
+  await expireResults(client, (await space.workflowStatus(name)).run);
+  client.disconnect();
+  await cluster.api.expect('DELETE', objectPath('Workflow', 'values', name));
+}
+
 async function clearCache(): Promise<void> {
   const namespace = (await cluster.api.expect('GET', '/api/v1/namespaces/values')) as { metadata: { uid: string } };
   const client = new Redis(redis.url);
@@ -98,10 +107,11 @@ test('status and the result store show where a large final result is', async () 
   expect((await stored(status))?.length).toBe(2 * MIB + 2);
 });
 
-test('large values are deleted with their Workflow, also if no operator ran then', async () => {
+test('large values go when their Workflow and their results are gone, also if no operator ran then', async () => {
+  const readable = await space.run('readable', { task: 'make_text', args: [2] });
+  await cluster.api.expect('DELETE', objectPath('Workflow', 'values', 'readable'));
   const one = await space.run('one', { task: 'make_text', args: [2] });
   const other = await space.run('other', { task: 'make_text', args: [2] });
-  const drop = (name: string): Promise<unknown> => cluster.api.expect('DELETE', objectPath('Workflow', 'values', name));
   await drop('one');
   await until('the values of one are gone', 60_000, async () => (await stored(one)) === undefined);
   expect(await stored(other)).toBeDefined();
@@ -109,11 +119,11 @@ test('large values are deleted with their Workflow, also if no operator ran then
   await drop('other');
   operator = await startTestOperator(chart);
   await until('the values of other are gone', 60_000, async () => (await stored(other)) === undefined);
+  expect(await stored(readable)).toBeDefined();
 });
 
 test('a cached value outlives its Workflow, and goes when neither its entry nor a Workflow needs it', async () => {
   const spec = { task: 'make_text', args: [3], cache: { ttl: '1h' } };
-  const drop = (name: string): Promise<unknown> => cluster.api.expect('DELETE', objectPath('Workflow', 'values', name));
   /** The value of a plain Workflow shows that the operator has looked since. */
   const untilSwept = async (name: string): Promise<void> => {
     const plain = await space.run(name, { task: 'make_text', args: [1] });
@@ -147,7 +157,6 @@ test('of cached batches in the store, only changed items are computed, and the b
       { task: 'check_vectors', args: [items, Date.now()] },
     ],
   });
-  const drop = (name: string): Promise<unknown> => cluster.api.expect('DELETE', objectPath('Workflow', 'values', name));
   const monday = Array.from({ length: count }, (_, at) => at);
   expect(await space.run('monday', specOf(monday), 400_000)).toMatchObject({ result: [count, count] });
   const { uid } = (await readObject(cluster.api, 'Workflow', 'values', 'monday')).metadata;
@@ -206,6 +215,6 @@ test('a long list outlives its workers and its operator, and its parts go with t
   const { uid } = ((await cluster.api.expect('GET', path)) as { metadata: { uid: string } }).metadata;
   // 17 batches are more than a message carries.
   expect(objects.namesIn(uid)).toHaveLength(8);
-  await cluster.api.expect('DELETE', path);
+  await drop('joins');
   await until('the parts are gone', 60_000, () => Promise.resolve(objects.namesIn(uid).length === 0));
 }, 600_000);

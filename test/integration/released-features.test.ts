@@ -4,6 +4,7 @@ import type { RunningDataApi } from '#operator/data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { podOf, startContainer, type Pod } from '../released/celery-container.ts';
+import { databases } from '../released/connection-lab.ts';
 import { namespace } from '../released/connections.ts';
 import {
   canvasIds,
@@ -20,10 +21,12 @@ import { readValues } from '../released/value-files.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
 import { objectPath } from '../support/conditions.ts';
 import { startTestDataApi } from '../support/data-api.ts';
+import { expireResults } from '../support/expire-results.ts';
 import { kubectlOf } from '../support/kubectl.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { rabbitOfFile } from '../support/rabbitmq.ts';
 import { callRedis } from '../support/redis-call.ts';
+import { redisClient } from '../support/run-stores.ts';
 import { openWorkflowLab } from '../support/workflow-lab.ts';
 
 /**
@@ -134,6 +137,9 @@ describe.each(releasesSince(2))('after $version', ({ commit }) => {
         expect(await resultOf(place)).toEqual([[[1_100], 1_200]]);
         const stored = async (): Promise<readonly string[]> => Object.keys((await readValues(lab))[place]);
         expect(await stored()).toHaveLength(2);
+        const client = redisClient(lab.redis.url, databases[place]);
+        await expireResults(client, (await lab.space.workflowStatus(place)).run);
+        client.disconnect();
         await lab.delete(place);
         await expect.poll(stored, patiently).toEqual([]);
       },

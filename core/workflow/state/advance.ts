@@ -23,6 +23,8 @@ export interface RunHead {
   readonly cancelled: Cancelled;
   /** When the run began: milliseconds since 1970 by the Redis server's clock. */
   readonly begunAtMs: number;
+  /** The run has succeeded, its outcome was stored, and it keeps no results any more. */
+  readonly isFinal?: true;
 }
 
 /** One run, as its store holds it. */

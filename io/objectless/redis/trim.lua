@@ -12,7 +12,7 @@ local function dropAll(names)
   local dropped = drop(names)
   for at = 7, #ARGV do
     local before, after = string.match(ARGV[at], '^(.*)%*(.-)$')
-    for _, uid in ipairs(dropped) do redis.call('EXPIRE', before .. (uid or '') .. after, 60) end
+    for _, uid in ipairs(dropped) do redis.call('EXPIRE', before .. (uid or '') .. after, DROPPED_RUN_SECONDS) end
   end
   left = left - #names
 end

@@ -1,16 +1,17 @@
-import { storedLua } from './stored-lua.ts';
+import { indexLua, storedLua } from './stored-lua.ts';
 
 /**
  * Creates a run's head and claims its 48 bits, or finds both. From then on the slots exist. If they are missing, the
  * run was lost, whatever else is left of it.
  *
- * KEYS: head, slots, kept, outbox, registry, fence, and for each candidate the key that names its ended run. ARGV:
- * fence, uid, plan version, digest, `1` to find only, candidates for the 48 bits. Returns `Begun`, isNew, head, slots,
- * kept, outbox.
+ * KEYS: head, slots, kept, outbox, registry, fence, the namespace's index, references, and for each candidate the key that
+ * names its ended run. ARGV: fence, uid, plan version, digest, `1` to find only, candidates for the 48 bits. Returns `Begun`,
+ * isNew, head, slots, kept, outbox; or `Compacted` if the caller has to release the run's references and call again.
  */
 export const beginScript = `
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 ${storedLua}
+${indexLua}
 local fence = tonumber(redis.call('GET', KEYS[6]) or '0')
 if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end
 local run48 = redis.call('EXISTS', slots) == 1 and redis.call('HGET', head, 'run48')
@@ -22,7 +23,7 @@ elseif ARGV[5] == '1' then
   return {'HeadMissing'}
 else
   for i = 6, #ARGV do
-    if (redis.call('GET', KEYS[i + 1]) or ARGV[2]) == ARGV[2] then
+    if (redis.call('GET', KEYS[i + 3]) or ARGV[2]) == ARGV[2] then
       redis.call('HSETNX', KEYS[5], ARGV[i], ARGV[2])
       if redis.call('HGET', KEYS[5], ARGV[i]) == ARGV[2] then run48 = ARGV[i] break end
     end
@@ -37,5 +38,7 @@ else
   isNew = '1'
 end
 if tonumber(ARGV[1]) > fence then redis.call('SET', KEYS[6], ARGV[1]) end
+enterIndex(KEYS[7], ARGV[2])
+if redis.call('EXISTS', KEYS[8]) == 1 then return {'Compacted'} end
 return {'Begun', isNew, unpack(stored())}
 `;

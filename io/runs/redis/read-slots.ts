@@ -6,6 +6,7 @@ import { keptField } from '#core/workflow/state/kept-field.ts';
 import { answered } from '../../brokers/redis/answered.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { RunKeys } from '../run-keys.ts';
+import { readTextsOrReferred } from './retention/references.ts';
 import { decodeRun48, decodeStored } from './stored-reply.ts';
 
 /** Where a run is stored. */
@@ -51,7 +52,7 @@ export async function readTexts(
   for (let from = 0; from < slots.length; from += textsPerCall) {
     const asked = slots.slice(from, from + textsPerCall);
     const fields = asked.map((slot) => keptField(maps, slot));
-    const found = await answered(client.hmget(new RunKeys(prefix).kept(uid), ...fields));
+    const found = await answered(readTextsOrReferred({ client, keys: new RunKeys(prefix), uid }, fields));
     asked.forEach((slot, at) => {
       const text = found[at];
       if (typeof text === 'string') texts.set(slot, text as JsonText);

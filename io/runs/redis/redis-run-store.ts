@@ -19,6 +19,7 @@ import { endScript } from './end-script.ts';
 import { restoreArguments } from './restore-arguments.ts';
 import { restoreScript } from './restore-script.ts';
 import { readScript } from './read-script.ts';
+import { releaseReferences } from './retention/references.ts';
 import { revisionsScript } from './revisions-script.ts';
 import { watchServer } from './watch-server.ts';
 import { decodeRun48, decodeStored, leftFailures } from './stored-reply.ts';
@@ -40,6 +41,8 @@ export interface RedisRunStoreOptions {
   readonly client: Redis;
   /** The connection's key prefix, `''` for none. */
   readonly prefix: string;
+  /** Names the index in which `RunRetention` finds the runs. Default: `''`. */
+  readonly owner?: string;
   /**
    * How often to check the server's identity while somebody watches it, besides after each new connection. Default
    * 5,000.
@@ -55,13 +58,15 @@ export interface RedisRunStoreOptions {
 export class RedisRunStore implements RunStore {
   readonly #client: Redis;
   readonly #keys: RunKeys;
+  readonly #index: string;
   readonly #db: number;
   readonly #lookEveryMs: number | undefined;
   readonly #addressOf: AdvancePlace['addressOf'];
 
-  constructor({ client, prefix, lookEveryMs, addressOf }: RedisRunStoreOptions) {
+  constructor({ client, prefix, owner = '', lookEveryMs, addressOf }: RedisRunStoreOptions) {
     this.#client = client;
     this.#keys = new RunKeys(prefix);
+    this.#index = this.#keys.index(owner);
     this.#db = client.options.db ?? 0;
     this.#lookEveryMs = lookEveryMs;
     this.#addressOf =
@@ -73,16 +78,22 @@ export class RedisRunStore implements RunStore {
     return Number(fence);
   }
 
-  async begin({ uid, fence, planVersion, digest, mustExist }: BeginRequest): Promise<BeginAnswer> {
+  async begin(request: BeginRequest): Promise<BeginAnswer> {
+    const { uid, fence, planVersion, digest, mustExist } = request;
     const shard = shardOf(run48Of(uid));
     const candidates = run48Candidates(run48Of(uid));
     const ended = candidates.map((run48) => this.#keys.ended(run48));
-    const keys = [...this.#runKeys(uid), this.#keys.registry(shard), this.#keys.fence(shard), ...ended];
+    const ofShard = [this.#keys.registry(shard), this.#keys.fence(shard)];
+    const keys = [...this.#runKeys(uid), ...ofShard, this.#index, this.#keys.references(uid), ...ended];
     const args = [fence, uid, planVersion, digest, mustExist === true ? '1' : '0', ...candidates];
     const reply = await this.#run(scripts.begin, keys, args);
     const [verdict, isNew, ...rest] = reply;
     if (String(verdict) === 'StaleFence') return { ok: false, refusal: 'StaleFence', fence: Number(isNew) };
     if (String(verdict) === 'HeadMissing') return { ok: false, refusal: 'HeadMissing' };
+    if (String(verdict) === 'Compacted') {
+      await guarded(() => releaseReferences({ client: this.#client, keys: this.#keys, uid }, 'Restore'));
+      return this.begin(request);
+    }
     const run = { uid, run48: decodeRun48(rest[0]) };
     const stored = await this.#whole(run, rest);
     if (stored === undefined) throw new RunStoreUnavailable(`no free run id near ${run48Of(uid)} for Workflow ${uid}`);
@@ -110,7 +121,7 @@ export class RedisRunStore implements RunStore {
 
   async restore(run: RunKey, request: RestoreRequest): Promise<RestoreAnswer> {
     const shard = shardOf(run.run48);
-    const keys = [...this.#runKeys(run.uid), this.#keys.fence(shard), this.#keys.registry(shard)];
+    const keys = [...this.#runKeys(run.uid), this.#keys.fence(shard), this.#keys.registry(shard), this.#index];
     const args = restoreArguments(run, request, this.#keys.ledger(shard, ''));
     const [verdict, ...rest] = await this.#run(scripts.restore, keys, args);
     if (String(verdict) === 'Restored') return { ok: true, rev: Number(rest[0]) };

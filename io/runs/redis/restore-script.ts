@@ -1,8 +1,8 @@
-import { ledgerLua, storedLua } from './stored-lua.ts';
+import { indexLua, ledgerLua, storedLua } from './stored-lua.ts';
 
 /**
  * Writes a whole run back: `core/workflow/recovery/restore.ts` in Lua. KEYS: head, slots, kept, outbox, fence,
- * registry. ARGV: fence, rev, uid, its 48 bits, slots, the prefix of ledger keys; then five counts: of the arguments
+ * registry, the namespace's index. ARGV: fence, rev, uid, its 48 bits, slots, the prefix of ledger keys; then five counts: of the arguments
  * for head, kept, outbox and ledger, and of the fields of kept that stay as they are; then all of these. The head names
  * the same queues as the ledger.
  */
@@ -10,6 +10,7 @@ export const restoreScript = `
 local head, slots, kept, outbox = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 ${storedLua}
 ${ledgerLua}
+${indexLua}
 local fence = tonumber(redis.call('GET', KEYS[5]) or '0')
 if tonumber(ARGV[1]) < fence then return {'StaleFence', tostring(fence)} end
 local rev = redis.call('EXISTS', slots) == 1 and redis.call('HGET', head, 'rev')
@@ -18,6 +19,7 @@ local owner = redis.call('HGET', KEYS[6], ARGV[4])
 if owner and owner ~= ARGV[3] then return {'Crowded', owner} end
 redis.call('HSET', KEYS[6], ARGV[4], ARGV[3])
 if tonumber(ARGV[1]) > fence then redis.call('SET', KEYS[5], ARGV[1]) end
+enterIndex(KEYS[7], ARGV[3])
 leaveLedger(head, ARGV[6], ARGV[3])
 redis.call('DEL', head, slots, outbox)
 local stays, gone = {}, {}

@@ -1,3 +1,5 @@
+import { afterlifeSeconds } from '../run-keys.ts';
+
 /**
  * The longest kept text that a reply contains, and the most bytes of all these texts. Of other texts only the length is
  * returned.
@@ -82,6 +84,13 @@ local function slotOf(step, member)
     if inner >= 0 and inner < owner.width then return owner.base + member * owner.width + inner end
   end
   return step
+end`;
+
+/** Lua source that enters a run in the index of its namespace. The garbage collector renews the expiry. */
+export const indexLua = `
+local function enterIndex(index, uid)
+  redis.call('HSET', index, uid, '')
+  redis.call('EXPIRE', index, ${afterlifeSeconds})
 end`;
 
 /** Lua source that removes a run from every ledger that its head names. */

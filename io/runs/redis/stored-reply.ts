@@ -29,6 +29,7 @@ export function decodeStored(reply: readonly unknown[]): StoredRun | undefined {
       digest: fields.get('digest') ?? '',
       cancelled: (fields.get('cancelled') ?? '') as Cancelled,
       begunAtMs: number('begunAtMs'),
+      ...(fields.has('final') ? { isFinal: true } : {}),
     },
     slots: new Uint8Array(slots),
     kept: keptOf(maps, kept),

@@ -196,5 +196,5 @@ function whyGone({ metadata: { name }, status }: Workflow): string {
   if (status?.finishedAt === undefined)
     return `Workflow ${name}: its Redis has nothing of its run, which the operator is about to notice`;
   const way = `kubectl get pastworkflow ${name} -o yaml shows what is left`;
-  return `Workflow ${name} ended at ${status.finishedAt}, and Redis keeps the tasks of a run for seven days: ${way}`;
+  return `Workflow ${name} ended at ${status.finishedAt}, and Redis keeps the tasks of a run for seven days, or until its Workflow is deleted: ${way}`;
 }

@@ -29,7 +29,8 @@ export async function concludeRun(
   run: LiveRun,
   ports: Ports,
 ): Promise<'Stored' | 'Waits' | { readonly runAgain: number }> {
-  if (isOwnResult(run)) return 'Stored';
+  // An outdated status may show a final run as live. Its results are gone, and its tasks must not run again for them.
+  if (isOwnResult(run) || run.isFinal) return 'Stored';
   try {
     for (;;) {
       const value = run.view.evaluation.states[0] === 'Succeeded' ? rootValue(run) : failureOfRoot(run);

@@ -98,6 +98,10 @@ export class LiveRun {
     return this.#memory.head.begunAtMs;
   }
 
+  get isFinal(): boolean {
+    return this.#memory.head.isFinal === true;
+  }
+
   get nowTicks(): number {
     return this.#memory.nowTicks;
   }

@@ -1,0 +1,74 @@
+// Derives the ids of an ended run's results from its slots alone, so that they can be found after its spec is gone.
+import { endedTaskId, hasGivenId, rootIdOf, taskIdOf, type RunIdentity } from '../publish/message.ts';
+import type { StoredRun } from '../state/advance.ts';
+import { placeOfSlot } from '../state/expanded-map.ts';
+import { keptField } from '../state/kept-field.ts';
+import { readSlot, slotBytes, slotStateAt, type Slot } from '../state/slots.ts';
+
+export interface EndedRun extends Pick<StoredRun, 'head' | 'slots' | 'maps'> {
+  readonly run48: string;
+}
+
+/** A result that the run may keep a copy of. */
+export interface KeptResult {
+  /** Where the run keeps it (`keptField`). */
+  readonly field: string;
+  readonly id: string;
+}
+
+export interface ResultsAtDeletion {
+  /** The ids of the last attempts, and that of the outcome. */
+  readonly ids: readonly string[];
+  /** Those whose lifetime says how long a client can read results of the run. */
+  readonly readable: readonly string[];
+  /** Results that repeat what a Celery client reads under ids of its own. */
+  readonly duplicates: readonly string[];
+}
+
+/** Whether no slot records a failure. If such a run has succeeded, no further round can follow. */
+export function hasNoFailure({ slots }: EndedRun): boolean {
+  for (let at = 0; at < slots.length / slotBytes; at += 1)
+    if (!['Waiting', 'Succeeded', 'PassedOver'].includes(slotStateAt(slots, at))) return false;
+  return true;
+}
+
+export function succeededResults(run: EndedRun): readonly KeptResult[] {
+  return startedTasks(run)
+    .filter(({ slot }) => slot.state === 'Succeeded')
+    .map(({ at, id }) => ({ field: keptField(run.maps, at), id }));
+}
+
+/** The results that nobody reads once a run has succeeded, because its status names them by the client's ids. */
+export function duplicatesAtSuccess(run: EndedRun): readonly string[] {
+  const identity = identityOf(run);
+  const rootId = rootIdOf(identity);
+  return startedTasks(run).flatMap(({ slot, id }) => (hasGivenId(identity, slot) && id !== rootId ? id : []));
+}
+
+export function resultsAtDeletion(run: EndedRun): ResultsAtDeletion {
+  const { run48, head } = run;
+  const [tasks, rootId] = [startedTasks(run), rootIdOf(identityOf(run))];
+  const ids = [rootId, ...tasks.map(({ id }) => id)];
+  if (!tasks.some(({ slot }) => slot.given)) return { ids, readable: ids, duplicates: [] };
+  // A further round resets the slots of failed tasks, but their first attempts have left results.
+  const aliased = tasks.filter(({ slot }) => slot.given === true || head.round > 0);
+  const firstIds = aliased.map(({ at }) => taskIdOf({ run48, round: 0 }, { ...placeOfSlot(run.maps, at), attempt: 0 }));
+  const duplicates = new Set([rootId, ...aliased.map(({ id }) => id), ...firstIds]);
+  // The outcome is stored last, and expires as the client's app says.
+  return { ids, readable: [rootId, ...ids.filter((id) => !duplicates.has(id))], duplicates: [...duplicates] };
+}
+
+function identityOf({ head: { uid, round, roundsAt }, run48 }: EndedRun): RunIdentity {
+  return { uid, run48, round, roundsAt };
+}
+
+function startedTasks(run: EndedRun): readonly { readonly at: number; readonly slot: Slot; readonly id: string }[] {
+  const identity = identityOf(run);
+  const tasks = [];
+  for (let at = 0; at < run.slots.length / slotBytes; at += 1) {
+    const slot = readSlot(run.slots, at);
+    if (slot.state !== 'Waiting' && slot.state !== 'PassedOver')
+      tasks.push({ at, slot, id: endedTaskId(identity, placeOfSlot(run.maps, at), slot) });
+  }
+  return tasks;
+}

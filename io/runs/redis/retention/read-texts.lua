@@ -1,0 +1,9 @@
+-- Reads the texts of a run, also those that references stand for. KEYS: head, kept, references. ARGV: fields.
+--include reference.lua
+local head, kept, references = unpack(KEYS)
+local texts, rev = redis.call('HMGET', kept, unpack(ARGV)), redis.call('HGET', head, 'rev')
+for at, found in ipairs(redis.call('HMGET', references, unpack(ARGV))) do
+  local reference = found and not texts[at] and parseReference(found)
+  if reference and reference.rev == rev then texts[at] = readValue(reference.key, reference.length) or false end
+end
+return texts

@@ -1,0 +1,31 @@
+// An ended run that can be retried keeps references to its tasks' stored results in place of copies (`reference.lua`).
+import type { Redis } from 'ioredis';
+import { readRunTextsLua, releaseReferencesLua } from '../../../brokers/lua-scripts.ts';
+import { redisScript } from '../../../redis/redis-script.ts';
+import type { RunKeys } from '../../run-keys.ts';
+
+const scripts = { release: redisScript(releaseReferencesLua), read: redisScript(readRunTextsLua) };
+
+export interface ReferringRun {
+  readonly client: Redis;
+  readonly keys: RunKeys;
+  readonly uid: string;
+}
+
+/** Deletes all references of a run. The results then expire when they would have without them. */
+export async function releaseReferences(run: ReferringRun, texts: 'Restore' | 'Discard'): Promise<void> {
+  let cursor: string | null = '0';
+  while (cursor !== null) {
+    const args = [cursor, texts === 'Restore' ? '1' : ''];
+    cursor = (await scripts.release.run(run.client, keysOf(run), args)) as string | null;
+  }
+}
+
+/** The texts of these fields, whether the run keeps them or refers to them. */
+export function readTextsOrReferred(run: ReferringRun, fields: readonly string[]): Promise<(string | null)[]> {
+  return scripts.read.run(run.client, keysOf(run), fields) as Promise<(string | null)[]>;
+}
+
+function keysOf({ keys, uid }: ReferringRun): readonly string[] {
+  return [keys.head(uid), keys.kept(uid), keys.references(uid)];
+}

@@ -1,0 +1,21 @@
+-- Deletes some references of a run, and gives their results the expiry back that they had.
+-- KEYS: head, kept, references. ARGV: a cursor, and '1' if the run gets its texts back. Returns the next cursor, or false
+-- when no reference is left.
+--include reference.lua
+local head, kept, references = unpack(KEYS)
+local rev = ARGV[2] == '1' and redis.call('HGET', head, 'rev')
+local cursor, flat = unpack(redis.call('HSCAN', references, ARGV[1], 'COUNT', 200))
+local bytes = 0
+for at = 1, #flat, 2 do
+  if bytes > FETCHED_BYTES then return ARGV[1] end
+  local reference = parseReference(flat[at + 1])
+  -- After a change of the run, the field may belong to another attempt.
+  local text = reference.rev == rev and readValue(reference.key, reference.length)
+  if text then
+    redis.call('HSET', kept, flat[at], text)
+    bytes = bytes + #text
+  end
+  if reference.expiresAtMs ~= '0' then redis.call('PEXPIREAT', reference.key, reference.expiresAtMs) end
+  redis.call('HDEL', references, flat[at])
+end
+return redis.call('EXISTS', references) == 1 and cursor

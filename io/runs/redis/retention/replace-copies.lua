@@ -1,0 +1,29 @@
+-- Replaces kept texts by references, and makes those results last as long as the run's keys.
+-- Its own ARGV: pairs of a field and the key of its result. Returns how many pairs it has handled.
+--include ended-run.lua
+--include reference.lua
+
+-- A reference takes about half of this.
+local shortestText = 256
+local time, runMs = redis.call('TIME'), redis.call('PTTL', head)
+local nowMs = time[1] * 1000 + math.floor(time[2] / 1000)
+if runMs < 0 then runMs = RECORD_SECONDS * 1000 end
+
+local handled, bytes = 0, 0
+for at = 4, #ARGV, 2 do
+  local field, key = ARGV[at], ARGV[at + 1]
+  local length = redis.call('HSTRLEN', kept, field)
+  if length >= shortestText and readValue(key, length) == redis.call('HGET', kept, field) then
+    local resultMs, expiresAtMs = redis.call('PTTL', key), 0
+    if resultMs >= 0 and resultMs < runMs then
+      expiresAtMs = nowMs + resultMs
+      redis.call('PEXPIRE', key, runMs)
+    end
+    redis.call('HSET', references, field, string.format('%s %d %.0f ', rev, length, expiresAtMs) .. key)
+    redis.call('HDEL', kept, field)
+  end
+  handled, bytes = handled + 1, bytes + length
+  if bytes > FETCHED_BYTES then break end
+end
+redis.call('PEXPIRE', references, runMs)
+return handled

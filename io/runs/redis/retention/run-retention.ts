@@ -1,0 +1,150 @@
+// Frees what ended runs hold in Redis. `operator/maintenance/collect-runs.ts` decides which runs, and when. Every call may be
+// repeated or interrupted, and none changes a run that is registered as live.
+import type { Redis } from 'ioredis';
+import { recordIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
+import { resultPlaces } from '#core/celery/result-key.ts';
+import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import {
+  duplicatesAtSuccess,
+  hasNoFailure,
+  resultsAtDeletion,
+  succeededResults,
+  type EndedRun,
+} from '#core/workflow/retention/run-results.ts';
+import * as lua from '../../../brokers/lua-scripts.ts';
+import { historyKeys } from '../../../history/redis/history-keys.ts';
+import { redisScript, type RedisScript, type ScriptArgument } from '../../../redis/redis-script.ts';
+import { joinCountsKey } from '../../../values/redis/redis-join-books.ts';
+import { afterlifeSeconds, RunKeys } from '../../run-keys.ts';
+import { readSlots } from '../read-slots.ts';
+import { releaseReferences } from './references.ts';
+
+const batchSize = 500;
+
+const scripts = {
+  replaceCopies: redisScript(lua.replaceCopiesLua),
+  finishCompaction: redisScript(lua.finishCompactionLua),
+  deleteResults: redisScript(lua.deleteRunResultsLua),
+  deleteRun: redisScript(lua.deleteRunLua),
+  timesToLive: redisScript(lua.timesToLiveLua),
+};
+
+export interface RetentionOptions {
+  readonly client: Redis;
+  /** The connection's `resultKeyPrefix`, `''` for none. */
+  readonly prefix: string;
+  /** The UID of the namespace, or its name if the operator may not read namespaces. */
+  readonly owner: string;
+}
+
+/** What the status of an ended run says. */
+export interface RunEnd {
+  readonly rev: number;
+  readonly hasSucceeded: boolean;
+}
+
+export class RunRetention {
+  readonly #options: RetentionOptions;
+  readonly #keys: RunKeys;
+  readonly #index: string;
+  readonly #resultPrefix: string;
+
+  constructor(options: RetentionOptions) {
+    this.#options = options;
+    this.#keys = new RunKeys(options.prefix);
+    this.#index = this.#keys.index(options.owner);
+    this.#resultPrefix = resultPlaces(options.prefix)[0] + resultKeyPrefix;
+  }
+
+  /** The runs of the namespace by UID, each with the revision at which it was compacted, or `''`. */
+  async list(): Promise<ReadonlyMap<string, string>> {
+    const { client } = this.#options;
+    const runs = new Map(Object.entries(await client.hgetall(this.#index)));
+    if (runs.size > 0) await client.expire(this.#index, afterlifeSeconds);
+    return runs;
+  }
+
+  /** Releases before 0.5.0 kept no index. The past runs of the namespace prove which of their runs are its own. */
+  async indexPastRuns(nowMs: number): Promise<void> {
+    const { client, prefix, owner } = this.#options;
+    const past = await client.zrangebyscore(historyKeys(prefix, owner).ended, nowMs - afterlifeSeconds * 1_000, '+inf');
+    const leftMs = await this.stateLeftMs(past);
+    for (const batch of batchesOf(past.filter((_, at) => leftMs[at] !== 0)))
+      await Promise.all(batch.map((uid) => client.hsetnx(this.#index, uid, '')));
+  }
+
+  /** How long the state of each run lasts by itself: 0 if there is none, `Infinity` if it has no expiry. */
+  stateLeftMs(uids: readonly string[]): Promise<readonly number[]> {
+    return this.#leftMs(uids.map((uid) => this.#keys.head(uid)));
+  }
+
+  /** Leaves one copy of each result. */
+  async compact(uid: string, { rev, hasSucceeded }: RunEnd): Promise<void> {
+    const run = await readSlots({ ...this.#options, uid });
+    const isShown = run?.head.rev === rev;
+    const isFinal = isShown && hasSucceeded && hasNoFailure(run);
+    if (isFinal && !(await this.#deleteResults(run, duplicatesAtSuccess(run)))) return;
+    if (isShown && !isFinal && !(await this.#replaceCopies(run))) return;
+    await this.#change(scripts.finishCompaction, uid, run, [rev, isFinal ? '1' : '']);
+  }
+
+  /** Deletes the state of a run, and leaves the results that a client can read. */
+  async delete(uid: string): Promise<void> {
+    const { client } = this.#options;
+    const run = await readSlots({ ...this.#options, uid });
+    if ((await client.hget(this.#keys.registry(shardOf(run48Of(uid))), run?.run48 ?? run48Of(uid))) === uid) return;
+    await releaseReferences({ client, keys: this.#keys, uid }, 'Discard');
+    let resultsMs = Infinity;
+    if (run !== undefined) {
+      const { ids, readable, duplicates } = resultsAtDeletion(run);
+      const leftMs = await this.#leftMs(readable.map((id) => this.#resultPrefix + id));
+      resultsMs = leftMs.reduce((longest, each) => Math.max(longest, each), 0);
+      if (!(await this.#deleteResults(run, [...ids.flatMap((id) => recordIdOf(id) ?? []), ...duplicates]))) return;
+    }
+    await this.#change(scripts.deleteRun, uid, run, [resultsMs === Infinity ? '' : resultsMs]);
+  }
+
+  async #replaceCopies(run: EndedRun): Promise<boolean> {
+    const results = succeededResults(run);
+    for (let from = 0; from < results.length;) {
+      const pairs = results.slice(from, from + batchSize).flatMap(({ field, id }) => [field, this.#resultPrefix + id]);
+      const handled = await this.#change(scripts.replaceCopies, run.head.uid, run, pairs);
+      if (handled === null) return false;
+      from += handled;
+    }
+    return true;
+  }
+
+  async #deleteResults(run: EndedRun, ids: readonly string[]): Promise<boolean> {
+    for (const keys of batchesOf(ids.map((id) => this.#resultPrefix + id)))
+      if ((await this.#change(scripts.deleteResults, run.head.uid, run, keys)) === null) return false;
+    return true;
+  }
+
+  async #leftMs(keys: readonly string[]): Promise<readonly number[]> {
+    const found: number[] = [];
+    for (const batch of batchesOf(keys))
+      found.push(...((await scripts.timesToLive.run(this.#options.client, batch, [])) as number[]));
+    return found.map((ms) => (ms === -1 ? Infinity : Math.max(ms, 0)));
+  }
+
+  /** Null if the run is live again or has changed (`ended-run.lua`). */
+  #change(
+    script: RedisScript,
+    uid: string,
+    run: EndedRun | undefined,
+    args: readonly ScriptArgument[],
+  ): Promise<number | null> {
+    const [{ client, prefix }, keys, run48] = [this.#options, this.#keys, run?.run48 ?? run48Of(uid)];
+    const ofRun = [keys.head(uid), keys.slots(uid), keys.kept(uid), keys.outbox(uid), keys.references(uid)];
+    const others = [prefix + joinCountsKey(uid), keys.registry(shardOf(run48)), keys.ended(run48), this.#index];
+    const reply = script.run(client, [...ofRun, ...others], [uid, run48, run?.head.rev ?? '', ...args]);
+    return reply as Promise<number | null>;
+  }
+}
+
+function batchesOf<T>(all: readonly T[]): readonly (readonly T[])[] {
+  return Array.from({ length: Math.ceil(all.length / batchSize) }, (_, at) =>
+    all.slice(at * batchSize, (at + 1) * batchSize),
+  );
+}

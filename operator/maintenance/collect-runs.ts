@@ -1,0 +1,132 @@
+// Garbage-collects ended runs: compacts those whose Workflows exist, and deletes the state of those whose Workflows are gone.
+// It reconciles the namespace's index of runs with its Workflows, so it also finds what was deleted while no operator ran.
+import { runUidOf } from '#core/resources/run-uid.ts';
+import type { Workflow } from '#core/resources/workflow.ts';
+import { nameOf } from '#io/kube/object.ts';
+import { droppedRunSeconds } from '#io/runs/run-keys.ts';
+import type { RunEnd, RunRetention } from '#io/runs/redis/retention/run-retention.ts';
+import { isLive } from '../controllers/workflow/workflow-settings.ts';
+import type { Job, JobDeps, JobScope } from './job.ts';
+
+const intervalMs = 15_000;
+/** The client of a deleted Workflow is told its end from the run's results, which has to happen first. */
+const graceMs = 5_000;
+const concurrency = 32;
+
+export const collectRuns: Job = (deps, scopesIn) => {
+  const { retentionOn } = deps.ports;
+  if (retentionOn === undefined) return undefined;
+  const collectors = new WeakMap<JobScope, RunCollector>();
+  const collectorsOf = (key: string): readonly RunCollector[] =>
+    scopesIn(nameOf(key).namespace).flatMap((scope) => collectors.get(scope) ?? []);
+  const stops = [
+    deps.reflectors.workflows.subscribe(({ key, object, previous }) => {
+      if (previous !== undefined && previous.metadata.uid !== object?.metadata.uid)
+        for (const collector of collectorsOf(key)) collector.noteDeleted(previous);
+    }),
+    deps.objectless.subscribe(({ key, object, previous }) => {
+      if (previous !== undefined && object === undefined)
+        for (const collector of collectorsOf(key)) collector.noteSettled(previous);
+    }),
+  ];
+  return {
+    close: () => stops.forEach((stop) => stop()),
+    onConnection: (scope) => {
+      const collector = new RunCollector(scope, retentionOn(scope.connection), deps);
+      collectors.set(scope, collector);
+      const failure = { message: 'ended runs could not be garbage-collected; trying again' };
+      return { everyMs: intervalMs, failure, run: () => collector.collect() };
+    },
+  };
+};
+
+class RunCollector {
+  readonly #scope: JobScope;
+  readonly #retention: RunRetention;
+  readonly #deps: JobDeps;
+  /** Since when the Workflow of a run is known to be gone, by the run's UID. */
+  readonly #goneSinceMs = new Map<string, number>();
+  /** The ends of runs without an object, which the operator no longer has in memory. */
+  readonly #settled = new Map<string, RunEnd>();
+  #hasIndexedPastRuns = false;
+
+  constructor(scope: JobScope, retention: RunRetention, deps: JobDeps) {
+    this.#scope = scope;
+    this.#retention = retention;
+    this.#deps = deps;
+  }
+
+  noteDeleted(workflow: Workflow): void {
+    this.#goneSinceMs.set(runUidOf(workflow), this.#deps.timers.nowMs());
+    this.#scope.runWithin(2 * graceMs);
+  }
+
+  noteSettled(run: Workflow): void {
+    const end = this.#endOf(run);
+    if (end !== undefined) this.#settled.set(runUidOf(run), end);
+  }
+
+  async collect(): Promise<void> {
+    const { reflectors, objectless, timers } = this.#deps;
+    const index = await this.#retention.list();
+    // The Workflows are read after the index, so a run that has just begun has its Workflow among them.
+    const workflows = reflectors.workflows.group(this.#scope.connection.ref.namespace);
+    const listed = new Set(workflows.map(runUidOf));
+    const orphans = await objectless.without(
+      [...index.keys()].filter((uid) => !listed.has(uid)),
+      'Any',
+    );
+    const dueBeforeMs = timers.nowMs() - graceMs;
+    const due = [...this.#goneSinceMs].flatMap(([uid, sinceMs]) => (sinceMs <= dueBeforeMs ? uid : []));
+    for (const uid of due) if (!orphans.has(uid)) this.#goneSinceMs.delete(uid);
+    await this.#forEach(
+      due.filter((uid) => orphans.has(uid)),
+      (uid) => this.#retention.delete(uid),
+    );
+    await this.#compact(workflows, index);
+    await this.#confirmGone([...orphans].filter((uid) => !this.#goneSinceMs.has(uid)));
+    if (this.#hasIndexedPastRuns) return;
+    await this.#retention.indexPastRuns(this.#deps.nowMs());
+    this.#hasIndexedPastRuns = true;
+    this.#scope.runWithin(graceMs);
+  }
+
+  /** The watch has not reported these deletions, and it may lag behind a Workflow that exists. */
+  async #confirmGone(uids: readonly string[]): Promise<void> {
+    if (uids.length === 0) return;
+    const { reflectors, timers } = this.#deps;
+    // Runs without an object are dropped all the time. Their state is about to expire, so they need no request to the API server.
+    const leftMs = await this.#retention.stateLeftMs(uids);
+    const isInDoubt = leftMs.some((ms) => ms > droppedRunSeconds * 1_000);
+    const workflows = isInDoubt ? await reflectors.workflows.listAfresh([this.#scope.connection.ref.namespace]) : [];
+    const existing = new Set(workflows.map(runUidOf));
+    const gone = uids.filter((uid) => !existing.has(uid));
+    for (const uid of gone) this.#goneSinceMs.set(uid, timers.nowMs());
+    if (gone.length > 0) this.#scope.runWithin(2 * graceMs);
+  }
+
+  async #compact(workflows: readonly Workflow[], index: ReadonlyMap<string, string>): Promise<void> {
+    const ends = new Map(this.#settled);
+    this.#settled.clear();
+    for (const workflow of workflows) {
+      const end = this.#endOf(workflow);
+      if (end !== undefined && index.get(runUidOf(workflow)) !== String(end.rev)) ends.set(runUidOf(workflow), end);
+    }
+    await this.#forEach([...ends], ([uid, end]) => this.#retention.compact(uid, end));
+  }
+
+  /** Undefined unless the run has ended, and its home is this connection. */
+  #endOf(workflow: Workflow): RunEnd | undefined {
+    const { home, rev, state } = workflow.status ?? {};
+    if (isLive(workflow) || rev === undefined || home?.connection !== this.#scope.connection.ref.name) return undefined;
+    return { rev, hasSucceeded: state === 'Succeeded' };
+  }
+
+  /** A run that cannot be read must not hold up the others. */
+  async #forEach<T>(runs: readonly T[], action: (run: T) => Promise<void>): Promise<void> {
+    const { attempt, hasEnded } = this.#scope;
+    const failure = { message: 'an ended run could not be garbage-collected; trying again' };
+    for (let from = 0; from < runs.length && !hasEnded(); from += concurrency)
+      await Promise.all(runs.slice(from, from + concurrency).map((run) => attempt(failure, () => action(run))));
+  }
+}
