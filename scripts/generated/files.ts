@@ -18,6 +18,7 @@ import { buildLauncherValues, launcherValuesPath } from './launcher-values.ts';
 import { buildLuaScripts, luaScriptsPath } from './lua-scripts.ts';
 import { buildMetricsPage } from './metrics-page.ts';
 import { buildPackageValues, packageValuesPath } from './package-values.ts';
+import { buildRedisKeysPage } from './redis-keys-page.ts';
 import { buildReferencePage } from './reference-page.ts';
 import { buildUserRoles, userRolesPath } from './user-roles.ts';
 
@@ -35,6 +36,7 @@ export function buildGeneratedFiles(): ReadonlyMap<string, string> {
   files.set('charts/arpeggio/README.md', buildChartReadme(join(import.meta.dirname, '..', '..', 'charts', 'arpeggio')));
   files.set('docs/look-up/reference.md', buildReferencePage());
   files.set('docs/celery/celery-settings.md', buildCelerySettingsPage());
+  files.set('docs/look-up/redis-keys.md', buildRedisKeysPage());
   files.set('docs/watch/metrics.md', buildMetricsPage());
   files.set('charts/arpeggio/files/grafana-dashboard.json', buildGrafanaBoard());
   files.set(launcherValuesPath, buildLauncherValues());

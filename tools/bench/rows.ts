@@ -19,6 +19,7 @@ import { manyPoolsRow } from './rows/many-pools.ts';
 import { manyRow } from './rows/many.ts';
 import { mapRow } from './rows/map.ts';
 import { queuesRow } from './rows/queues.ts';
+import { redisMemoryRow } from './rows/redis-memory.ts';
 import { sameMomentRow } from './rows/same-moment.ts';
 import { scaleInRow } from './rows/scale-in.ts';
 import { scaleUpRow } from './rows/scale-up.ts';
@@ -49,6 +50,7 @@ export const rows: readonly Row[] = [
   celeryPoolRow,
   smallCanvasesRow,
   smallChainsRow,
+  redisMemoryRow,
   taskCostRow,
   fairRow,
   keysRow,

@@ -5,6 +5,7 @@ import { brokers, isBroker, isServer, servers } from './celery/broker.ts';
 import { endureCelery, type Endured } from './celery/endure-celery.ts';
 import { endureCluster } from './endure-cluster.ts';
 import { interruptPods } from './interrupt-pods.ts';
+import { endureMemory } from './memory/endure-memory.ts';
 import { parseOptions, usage, type EndureOptions } from './options.ts';
 
 /** The time between two faults, on average. A Celery worker needs some seconds to start. */
@@ -47,6 +48,7 @@ function reportOf({ ended, deaths, explained, unsent, faults, parts, returns }: 
 }
 
 function endure(options: EndureOptions): Promise<boolean> {
+  if (options.isMemory) return endureMemory(options.minutes);
   if (options.isCelery) return celery(options);
   if (options.beat > 0) return endureBeat(options.beat);
   return options.interrupted > 0 ? interruptPods(options.interrupted) : endureCluster(options.minutes * 60_000);

@@ -13,6 +13,10 @@ npm run endure -- --beat N
   kills, deletes and rolls out the beat of a pool N times on the same cluster. Then tells whether each due run of its ten
   entries was sent once. 50 take some ten minutes
 
+npm run endure -- --memory [--minutes N]
+  N minutes (default 60) of light, steady load with short retention on a Celery pool. Prints the memory of Redis each minute,
+  and fails if it still grows. A verdict needs 20 minutes. It needs no cluster of real nodes
+
 npm run endure -- --celery [--tasks N] [--minutes N] [--seed N] [--broker redis|rabbitmq] [--evidence FOLDER]
   N tasks (default 10000) of a Celery client and of Workflows on Celery and TypeScript pools, while workers, pods and the
   operator are killed for N minutes (default 5), and the broker once. Some tasks have a countdown, retry or replace
@@ -24,6 +28,7 @@ npm run endure -- --celery [--tasks N] [--minutes N] [--seed N] [--broker redis|
 
 export interface EndureOptions {
   readonly isCelery: boolean;
+  readonly isMemory: boolean;
   /** So many busy pods have to go. 0: another trial. */
   readonly interrupted: number;
   /** So many times a beat is killed or replaced. 0: another trial. */
@@ -43,6 +48,7 @@ export function parseOptions(args: readonly string[]): EndureOptions | 'Help' | 
       args: [...args],
       options: {
         celery: { type: 'boolean', default: false },
+        memory: { type: 'boolean', default: false },
         interrupted: { type: 'string' },
         beat: { type: 'string' },
         minutes: { type: 'string' },
@@ -55,12 +61,13 @@ export function parseOptions(args: readonly string[]): EndureOptions | 'Help' | 
       },
     });
     if (values.help) return 'Help';
-    const { celery: isCelery, minutes = isCelery ? '5' : '120', tasks, seed, interrupted, beat, ...words } = values;
+    const { celery: isCelery, minutes = defaultMinutes(values), tasks, seed, interrupted, beat, ...words } = values;
     const error = wrongNumber({ minutes, tasks, seed, interrupted, beat });
     if (error !== undefined) return { error };
     const { broker, interrupt, evidence } = words;
     return {
       isCelery,
+      isMemory: values.memory,
       interrupted: Number(interrupted ?? 0),
       beat: Number(beat ?? 0),
       minutes: Number(minutes),
@@ -73,6 +80,11 @@ export function parseOptions(args: readonly string[]): EndureOptions | 'Help' | 
   } catch (error) {
     return { error: errorText(error) };
   }
+}
+
+function defaultMinutes({ celery, memory }: { readonly celery: boolean; readonly memory: boolean }): string {
+  if (memory) return '60';
+  return celery ? '5' : '120';
 }
 
 function wrongNumber(numbers: Readonly<Record<string, string | undefined>>): string | undefined {

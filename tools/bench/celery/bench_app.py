@@ -15,6 +15,8 @@ from celery.result import ResultBase
 app = Celery("bench_app")
 # Results are stored, as Arpeggio needs them; everything else is Celery's default.
 app.conf.update(task_default_queue=os.environ.get("BENCH_QUEUE", "bench-celery"))
+if os.environ.get("BENCH_RESULT_EXPIRES"):
+    app.conf.result_expires = int(os.environ["BENCH_RESULT_EXPIRES"])
 # On RabbitMQ the worker has to log that it is ready. A line for each task would take time.
 for name in ("celery.worker.strategy", "celery.app.trace"):
     logging.getLogger(name).setLevel(logging.WARNING)
@@ -32,6 +34,16 @@ def noop(*_):
 @app.task(name="count")
 def count(items):
     return len(items)
+
+
+@app.task(name="broken")
+def broken(*_: object) -> None:
+    raise ValueError("this task always fails")
+
+
+@app.task(name="pause")
+def pause(seconds: float) -> None:
+    time.sleep(seconds)
 
 
 @app.task(name="late")
@@ -156,6 +168,56 @@ def samples() -> "dict[str, str]":
     return {"now": first, "tomorrow": second}
 
 
+def mapped(members: int, size: int) -> ResultBase:
+    return chord((text_part.s(nth, size) for nth in range(members)), count.s()).apply_async()
+
+
+def ended(results: "list[ResultBase]") -> "dict[str, float]":
+    for result in results:
+        while not result.ready():
+            time.sleep(0.05)
+    return {}
+
+
+def maps(times: int, members: int, size: int) -> "dict[str, float]":
+    return ended([mapped(members, size) for _ in range(times)])
+
+
+def plain(tasks: int, fails: int) -> "dict[str, float]":
+    return ended([(broken if fails else noop).delay() for _ in range(tasks)])
+
+
+def unserved(tasks: int) -> "dict[str, float]":
+    for _ in range(tasks):
+        noop.apply_async(queue="bench-unserved")
+    return {}
+
+
+def steady(seconds: int) -> "dict[str, int]":
+    """Sends about six tasks a second, of every kind. Counts the calls that have not ended as they should."""
+    every_seconds = [
+        (1, "SUCCESS", lambda: text_part.delay(0, 1000)),
+        (1, "SUCCESS", lambda: chain(text_part.s(0, 1000), noop.s(), noop.s()).apply_async()),
+        (10, "SUCCESS", lambda: noop.apply_async(countdown=2)),
+        (10, "FAILURE", broken.delay),
+        (15, "FAILURE", lambda: chain(text_part.s(0, 1000), broken.s(), noop.s()).apply_async()),
+        (20, "SUCCESS", lambda: mapped(30, 1000)),
+        (30, "SUCCESS", lambda: chain(pause.si(4), text_part.si(0, 1000)).apply_async()),
+    ]
+    waiting: list[tuple[ResultBase, str]] = []
+    sent = wrong = 0
+    began = time.monotonic()
+    for second in range(seconds + 45):
+        due = [(send(), state) for every, state, send in every_seconds if second < seconds and second % every == 0]
+        done = [(result, state) for result, state in waiting if result.ready()]
+        sent, wrong = sent + len(due), wrong + sum(result.state != state for result, state in done)
+        waiting = [each for each in waiting if each not in done] + due
+        if second >= seconds and not waiting:
+            break
+        time.sleep(max(0, began + second + 1 - time.monotonic()))
+    return {"sent": sent, "wrong": wrong + len(waiting)}
+
+
 def countdowns(tasks, seconds):
     for _ in range(tasks):
         noop.apply_async(countdown=seconds)
@@ -185,6 +247,7 @@ if __name__ == "__main__":
     what, *numbers = sys.argv[1:]
     known = {f.__name__: f for f in (chains, stamped, spans, groups, chords, many, countdowns, lateness, publish)}
     known.update(uploads=uploads, behind=behind, samples=samples)
+    known.update(maps=maps, plain=plain, unserved=unserved, steady=steady)
     if os.environ.get("BENCH_CANVAS_QUEUE"):
         import arpeggio_celery
 

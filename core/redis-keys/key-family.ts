@@ -1,0 +1,19 @@
+/** Keys in Redis that have one purpose and one lifetime. The texts are Markdown, for `docs/look-up/redis-keys.md`. */
+export interface KeyFamily {
+  /** The names below the connection's prefix. `<name>` and `*` stand for any text. */
+  readonly keys: readonly string[];
+  readonly holds: string;
+  readonly owner: string;
+  readonly lifetime: string;
+  readonly cap: string;
+  /** Default: Redis, when the key expires. */
+  readonly deletedBy?: string;
+  /** How long a key may outlast its owner with default settings. 0: it is deleted. `Infinity`: it has no expiry. */
+  readonly lingerSeconds: number;
+  /** Its size has a bound that does not depend on the number of tasks and runs. */
+  readonly isFixed?: true;
+}
+
+export const minutes = 60;
+export const hours = 3_600;
+export const days = 86_400;

@@ -1,0 +1,27 @@
+// Generates the manual's page of Redis keys from the table in `core/redis-keys/`.
+import { keyFamilies } from '#core/redis-keys/key-families.ts';
+import type { KeyFamily } from '#core/redis-keys/key-family.ts';
+import { buildTable } from './markdown-table.ts';
+
+const introduction = `Every key that Arpeggio and Celery write to Redis. [Sizing Redis](../operate/redis-sizing.md) has their sizes, and the settings that shorten their lives.
+
+Results, runs and records are below the connection's \`resultKeyPrefix\`, queues and workers below its \`keyPrefix\`. With RabbitMQ the latter are in the Redis of
+\`results\`, below \`arp:amqp:<vhost>:\`. \`<uid>\` is the UID of a run, \`<run48>\` the 48 bits that its task ids share, and \`<shard>\` one of 256. \`<namespace>\` is
+the UID of a namespace, or its name in logs and trends.
+
+The operator deletes keys only while it can reach the connection. If the connection's Secret or namespace is deleted first, the keys of ended runs expire after
+seven days.`;
+
+export function buildRedisKeysPage(): string {
+  const titles = ['Keys', 'Content', 'Owner', 'Lifetime', 'Cap', 'Deleted by'];
+  const sections = Object.entries(keyFamilies).flatMap(([title, families]) => [
+    `## ${title}`,
+    buildTable(titles, families.map(rowOf)),
+  ]);
+  const header = '<!-- Made by npm run generate from core/redis-keys; do not edit. -->';
+  return `${[header, '# Keys in Redis', introduction, ...sections].join('\n\n')}\n`;
+}
+
+function rowOf({ keys, holds, owner, lifetime, cap, deletedBy = 'Redis' }: KeyFamily): readonly string[] {
+  return [keys.map((key) => `\`${key}\``).join(', '), holds, owner, lifetime, cap, deletedBy];
+}
