@@ -98,7 +98,7 @@ export const runFamilies: readonly KeyFamily[] = [
     holds:
       'The record of a [small run](../celery/runs-without-objects.md#small-runs), or a tombstone after the operator has taken it over',
     owner: 'a run',
-    lifetime: '`ttlAfterFinished`. A tombstone lasts 10 minutes, or 7 days if a step was in flight',
+    lifetime: '`ttlAfterFinished`. A tombstone lasts 10 minutes, or 7 days if a step may still be in flight',
     cap: '224 MiB of live runs, and `maxFinished`',
     deletedBy: 'Redis, or the operator',
     lingerSeconds: 7 * days,

@@ -198,7 +198,7 @@ export const readRunTextsLua: string =
 
 /** io/runs/redis/retention/finish-compaction.lua */
 export const finishCompactionLua: string =
-  "\nlocal head, slots, kept, outbox, references, joinCounts, registry, reservation, index = unpack(KEYS)\nlocal uid, run48, rev = unpack(ARGV, 1, 3)\nif redis.call('HGET', registry, run48) == uid or (redis.call('HGET', head, 'rev') or '') ~= rev then return false end\nredis.call('UNLINK', joinCounts)\nif ARGV[5] == '1' then\n  redis.call('UNLINK', kept)\n  redis.call('HSET', head, 'final', '1')\nend\nredis.call('HSET', index, uid, ARGV[4])\nif redis.call('TTL', index) == -1 then redis.call('EXPIRE', index, 604800) end\nreturn 1\n";
+  "\nlocal head, slots, kept, outbox, references, joinCounts, registry, reservation, index = unpack(KEYS)\nlocal uid, run48, rev = unpack(ARGV, 1, 3)\nif redis.call('HGET', registry, run48) == uid or (redis.call('HGET', head, 'rev') or '') ~= rev then return false end\nredis.call('UNLINK', joinCounts)\nif ARGV[5] == '1' then\n  redis.call('UNLINK', kept)\n  redis.call('HSET', head, 'final', '1')\nend\nif ARGV[6] ~= '' and redis.call('HLEN', ARGV[6]) == 1 and redis.call('TTL', ARGV[6]) > 600 then\n  redis.call('EXPIRE', ARGV[6], 600)\nend\nredis.call('HSET', index, uid, ARGV[4])\nif redis.call('TTL', index) == -1 then redis.call('EXPIRE', index, 604800) end\nreturn 1\n";
 
 /** io/runs/redis/retention/delete-results.lua */
 export const deleteRunResultsLua: string =

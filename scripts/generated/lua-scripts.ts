@@ -139,6 +139,7 @@ const constants: Readonly<Record<string, number | string>> = {
   SURVIVOR_POLL_MS,
   CANVAS_RECORD_KEY: new RunKeys('').record(''),
   RECORD_SECONDS: afterlifeSeconds,
+  TOMBSTONE_SECONDS: 600,
   DROPPED_RUN_SECONDS: droppedRunSeconds,
   MAX_RECORD_BYTES: limits.liveSmallBytes,
 };

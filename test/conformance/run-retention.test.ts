@@ -48,6 +48,17 @@ test('a run gets its texts back when it begins again, and only equal results hav
   expect(await client.ttl(results.at(-1)!)).toBeLessThanOrEqual(60);
 });
 
+test('a run that has succeeded keeps no texts, and its tombstone only for redeliveries', async () => {
+  const stores = storesOf('succeeded');
+  const { client, store, retention } = stores;
+  const { run } = await runWith(stores);
+  await client.multi().hset(keys.record(run.run48), 'owner', 'Operator').expire(keys.record(run.run48), 86_400).exec();
+  await store.end(run);
+  await retention.compact(run.uid, { rev: 1, hasSucceeded: true });
+  expect(await store.read(run)).toMatchObject({ head: { isFinal: true }, kept: new Map() });
+  expect(await client.ttl(keys.record(run.run48))).toBeLessThanOrEqual(600);
+});
+
 test('a run that is live, or newer than its status, is left as it is', async () => {
   const stores = storesOf('live');
   const { store, retention } = stores;

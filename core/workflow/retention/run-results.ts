@@ -32,6 +32,11 @@ export function hasNoFailure({ slots }: EndedRun): boolean {
   return true;
 }
 
+/** Whether no step was sent twice. If such a run has succeeded, no worker has a task of it any more. */
+export function hasOnlyFirstAttempts(run: EndedRun): boolean {
+  return run.head.round === 0 && startedTasks(run).every(({ slot }) => slot.attempt === 0);
+}
+
 export function succeededResults(run: EndedRun): readonly KeptResult[] {
   return startedTasks(run)
     .filter(({ slot }) => slot.state === 'Succeeded')

@@ -22,7 +22,7 @@ end
 -- The worker of an open step may ask for a claim long after the run was dropped. Other steps come again only as redeliveries.
 local function replaceByTombstone(prefix, name, run48)
   local key = recordKey(prefix, run48)
-  local hasSteps, seconds = redis.call('HGET', key, 'total') ~= '0', hasOpenStep(key) and RECORD_SECONDS or 600
+  local hasSteps, seconds = redis.call('HGET', key, 'total') ~= '0', hasOpenStep(key) and RECORD_SECONDS or TOMBSTONE_SECONDS
   removeRecords(prefix, index, {name})
   if not hasSteps then return end
   redis.call('HSET', key, 'owner', 'Operator')

@@ -7,6 +7,7 @@ import { resultKeyPrefix } from '#core/celery/result-meta.ts';
 import {
   duplicatesAtSuccess,
   hasNoFailure,
+  hasOnlyFirstAttempts,
   resultsAtDeletion,
   succeededResults,
   type EndedRun,
@@ -81,11 +82,11 @@ export class RunRetention {
   /** Leaves one copy of each result. */
   async compact(uid: string, { rev, hasSucceeded }: RunEnd): Promise<void> {
     const run = await readSlots({ ...this.#options, uid });
-    const isShown = run?.head.rev === rev;
-    const isFinal = isShown && hasSucceeded && hasNoFailure(run);
-    if (isFinal && !(await this.#deleteResults(run, duplicatesAtSuccess(run)))) return;
-    if (isShown && !isFinal && !(await this.#replaceCopies(run))) return;
-    await this.#change(scripts.finishCompaction, uid, run, [rev, isFinal ? '1' : '']);
+    if (run?.head.rev === rev) {
+      if (hasSucceeded && hasNoFailure(run)) return this.#dropCopies(run);
+      if (!(await this.#replaceCopies(run))) return;
+    }
+    await this.#change(scripts.finishCompaction, uid, run, [rev, '', '']);
   }
 
   /** Deletes the state of a run, and leaves the results that a client can read. */
@@ -102,6 +103,12 @@ export class RunRetention {
       if (!(await this.#deleteResults(run, [...ids.flatMap((id) => recordIdOf(id) ?? []), ...duplicates]))) return;
     }
     await this.#change(scripts.deleteRun, uid, run, [resultsMs === Infinity ? '' : resultsMs]);
+  }
+
+  async #dropCopies(run: EndedRun): Promise<void> {
+    if (!(await this.#deleteResults(run, duplicatesAtSuccess(run)))) return;
+    const tombstone = hasOnlyFirstAttempts(run) ? this.#keys.record(run.run48) : '';
+    await this.#change(scripts.finishCompaction, run.head.uid, run, [run.head.rev, '1', tombstone]);
   }
 
   async #replaceCopies(run: EndedRun): Promise<boolean> {
