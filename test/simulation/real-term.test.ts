@@ -70,7 +70,14 @@ test('every job works in a simulated leader, except those for servers that no wo
     world.pool!.cluster.loseNodeOf(busyPod()!, { noticedAfterMs: 40_000, removedAfterMs: 60_000 });
   });
   await world.run();
-  expect([...idle]).toEqual(['readQueueFacts', 'checkValueStore', 'collectRuns', 'deleteStaleValues', 'copyPastRuns']);
+  expect([...idle]).toEqual([
+    'readQueueFacts',
+    'watchRedisMemory',
+    'checkValueStore',
+    'collectRuns',
+    'deleteStaleValues',
+    'copyPastRuns',
+  ]);
 });
 
 test('the task of a lost node runs again a minute after Kubernetes has noticed, long before its pod is removed', async () => {
