@@ -1,17 +1,24 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
+import type { Bench } from '../bench.ts';
+import { IDLE_POOLS, QUEUES_PER_POOL, withIdlePools, type Runtime } from '../idle-pools.ts';
 import { cpuSeconds, residentMb } from '../process-usage.ts';
-import type { Row } from '../row.ts';
-import { waitMs } from '../size.ts';
+import { progress } from '../progress.ts';
+import type { Figure, Row } from '../row.ts';
+import { sized, waitMs } from '../size.ts';
 
 const FOR_MS = 10_000;
-/** The operator collects the garbage of its start after five seconds. */
-const START_MS = 6_000;
+/** By then the operator, and V8's memory reducer after it, have collected the garbage of the start. */
+const START_MS = 30_000;
+/** The operator polls less five seconds after the last change. */
+const POOLS_START_MS = 10_000;
+
+const runtimes: readonly Runtime[] = ['TypeScript', 'Celery'];
 
 /** The cost of an idle installation. It is measured before anything has run. */
 export const idleRow: Row = {
   id: 'idle',
-  figures: () => [
+  figures: (options) => [
     { key: 'operatorCpu', what: 'operator idle, share of one core', unit: '%', better: 'Lower', target: 1 },
     { key: 'operatorRss', what: 'operator idle, resident memory', unit: 'MB', better: 'Lower', target: 84 },
     { key: 'workerCpu', what: 'worker idle, share of one core', unit: '%', better: 'Lower' },
@@ -24,8 +31,17 @@ export const idleRow: Row = {
       target: 78,
       note: "by Redis' own count, of operator and worker together",
     },
+    ...runtimes.map((runtime): Figure => ({
+      key: `commandsOf${runtime}`,
+      what: `Redis commands for ${sized(options, IDLE_POOLS)} idle ${runtime} pods with ${QUEUES_PER_POOL} queues each`,
+      unit: '/s',
+      better: 'Lower',
+      target: 100,
+      note: 'of the pods and of the operator for their connection, with the commands inside scripts',
+    })),
   ],
-  ours: async ({ operatorPid, workerPid, options, redis }) => {
+  ours: async (bench) => {
+    const { operatorPid, workerPid, options, redis } = bench;
     const forMs = waitMs(options, FOR_MS);
     await sleep(waitMs(options, START_MS));
     const before = {
@@ -35,15 +51,39 @@ export const idleRow: Row = {
     };
     await sleep(forMs);
     const share = (pid: number, from: number): number => ((cpuSeconds(pid) - from) / (forMs / 1000)) * 100;
-    return {
+    const values = {
       operatorCpu: share(operatorPid, before.operator),
       operatorRss: residentMb(operatorPid),
       workerCpu: share(workerPid, before.worker),
       workerRss: residentMb(workerPid),
       commands: ((await commands(redis)) - before.commands - 1) / (forMs / 1000),
     };
+    return {
+      ...values,
+      commandsOfTypeScript: await commandsOfPools(bench, 'TypeScript'),
+      commandsOfCelery: await commandsOfPools(bench, 'Celery'),
+    };
   },
 };
+
+/** Counts with `MONITOR`, which names the database of each command. Also prints the most frequent commands. */
+function commandsOfPools(bench: Bench, runtime: Runtime): Promise<number> {
+  return withIdlePools(bench, runtime, async (database) => {
+    const forMs = waitMs(bench.options, FOR_MS);
+    await sleep(waitMs(bench.options, POOLS_START_MS));
+    const names: string[] = [];
+    const monitor = await bench.redis.monitor();
+    monitor.on('monitor', (_time: string, [name = '']: readonly string[], _source: string, db: string) => {
+      if (Number(db) === database) names.push(name.toUpperCase());
+    });
+    await sleep(forMs);
+    monitor.disconnect();
+    const frequent = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);
+    const rates = frequent.map(([name, calls]) => `${name} ${(calls.length / (forMs / 1000)).toFixed(1)}`);
+    progress(`  commands a second with ${runtime} pods: ${rates.join(', ')}`);
+    return names.length / (forMs / 1000);
+  });
+}
 
 async function commands(redis: Redis): Promise<number> {
   return Number(/total_commands_processed:(\d+)/.exec(await redis.info('stats'))?.[1]);
