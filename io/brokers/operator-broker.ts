@@ -72,6 +72,11 @@ export interface OperatorBroker extends Pick<
   publish(entries: readonly OutboxEntry[]): Promise<void>;
   readDepths(wanted: DepthsWanted): Promise<BrokerDepths>;
   /**
+   * Whether a message waits in one of these queues, or is at a worker that the latest `readDepths` knew. Absent if the
+   * broker cannot tell that more cheaply than its depths.
+   */
+  hasMessages?(queues: readonly string[]): Promise<boolean>;
+  /**
    * Sorts a portion of a queue's messages into its lines, or returns one to the queue if its rules by key are gone. For a
    * queue with such rules that a WorkerPool serves, it is called about every second, and again at once while work is left.
    */

@@ -13,8 +13,13 @@ const freeQueues = 250;
 const idleAfterMs = 5_000;
 /** By then `tendLines` has sorted the first messages, for which a pool at zero needs a pod. */
 const sortedAfterMs = 25;
+/** The longest time between two readings: a second, with slack for late timers. */
+const maxReadingAgeMs = 1_100;
 
-/** Reads the depths of a connection's queues, with one request. */
+/**
+ * Reads the depths of a connection's queues, with one request. While they are empty, most polls only check with one
+ * command that they still are. A first message is noticed just as soon, at a fraction of the cost.
+ */
 export const readDepths: Job = (deps) => {
   const { depths, timers, log, ports } = deps;
   let open = 0;
@@ -22,8 +27,17 @@ export const readDepths: Job = (deps) => {
     onConnection: ({ connection, note }) => {
       const { ref } = connection;
       let changedAtMs = timers.nowMs();
+      let readAtMs = -Infinity;
       open += 1;
+      const isIdle = (): boolean => timers.nowMs() - changedAtMs > idleAfterMs;
+      const intervalMs = (): number => {
+        const load = Math.max(open / freeConnections, (depths.get(ref)?.waiting.size ?? 0) / freeQueues);
+        return ports.pollEveryMs * (isIdle() ? Math.min(4, Math.max(1, load)) : 1);
+      };
       const run = async (): Promise<number> => {
+        const canWait = isIdle() && timers.nowMs() + intervalMs() - readAtMs <= maxReadingAgeMs;
+        if (canWait && (await isStillEmpty(connection, deps))) return intervalMs();
+        readAtMs = timers.nowMs();
         try {
           const [before, reading] = [depths.get(ref), await read(connection, deps)];
           note(depths, reading);
@@ -33,17 +47,26 @@ export const readDepths: Job = (deps) => {
           log.debug({ ...ref, err }, 'the depth of queues could not be read');
           note(depths, undefined);
         }
-        const isIdle = timers.nowMs() - changedAtMs > idleAfterMs;
-        const load = Math.max(open / freeConnections, (depths.get(ref)?.waiting.size ?? 0) / freeQueues);
-        return ports.pollEveryMs * (isIdle ? Math.min(4, Math.max(1, load)) : 1);
+        return intervalMs();
       };
-      const see = ({ reading, queues }: DepthChange): void => {
-        if (reading !== undefined && queues.size > 0) changedAtMs = timers.nowMs();
+      const see = ({ reading, queues, podUids }: DepthChange): void => {
+        if (reading !== undefined && queues.size + podUids.size > 0) changedAtMs = timers.nowMs();
       };
       return { run, see, startsAtOnce: true, close: () => (open -= 1) };
     },
   };
 };
+
+/** Whether the latest reading has the same queues and no task in them, and neither the engine nor the broker has one now. */
+async function isStillEmpty({ ref, broker }: OpenConnection, deps: JobDeps): Promise<boolean> {
+  const reading = deps.depths.get(ref);
+  if (broker.hasMessages === undefined || reading?.taken?.length !== 0) return false;
+  const queues = wireNamesOf(deps.reflectors, ref);
+  const held = deps.engines.held(ref);
+  const isEmpty = (queue: string): boolean =>
+    reading.waiting.get(queue) === 0 && reading.held.get(queue) === 0 && (held?.get(queue) ?? 0) === 0;
+  return queues.every(isEmpty) && !(await broker.hasMessages(queues).catch(() => true));
+}
 
 async function read(connection: OpenConnection, deps: JobDeps): Promise<DepthReading> {
   const { reflectors, depths, engines, objectless, timers, telemetry, ports } = deps;

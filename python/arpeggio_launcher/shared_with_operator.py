@@ -2731,6 +2731,14 @@ local function look(queue, s, key)
   end
   return length ~= 0
 end
+local function areListsEmpty()
+  local keys = {}
+  for _, name in ipairs(request.queues) do
+    for _, step in ipairs(request.steps) do keys[#keys + 1] = worker.lists .. name .. step end
+  end
+  return #keys <= 1000 and redis.pcall('EXISTS', unpack(keys)) == 0
+end
+local isIdle = #request.queues > 1 and atWork == 0 and #(request.ended or {}) == 0 and areListsEmpty()
 local function lookIntoLists(queue)
   local name, keys = queue.name, {}
   look(queue, 1, worker.lists .. name .. request.steps[1])
@@ -2762,7 +2770,7 @@ end
 for q, name in ipairs(request.queues) do
   local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
   queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
-  if hasKeyRules(queue.rule) then lookIntoLines(queue) else lookIntoLists(queue) end
+  if hasKeyRules(queue.rule) then lookIntoLines(queue) elseif not isIdle then lookIntoLists(queue) end
   queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.lines and queue.lines.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
@@ -3593,7 +3601,12 @@ end
 
 # Messages that wait for their eta (io/brokers/redis/schedule-script.ts)
 HELD_ONLY_ARGUMENT = "arpeggio_held_only"
-SCHEDULE_LUA = r"""
+SCHEDULE_LUA = r"""do
+  local queues, off = ARGV[1] .. 'arp:eta:queues', ARGV[1] .. 'arp:eta:off'
+  if ARGV[2] == 'release' and redis.call('EXISTS', queues) == 0 then return {-1, '', {}} end
+  if ARGV[2] == 'count' and redis.call('EXISTS', queues, off) == 0 then return {-1, {}, {}} end
+end
+
 local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
 
 local function markRevoked(prefix, id, time, queue)
@@ -3939,7 +3952,7 @@ end
 -- those that are off.
 function operations.count()
   local counts, closed = {}, {}
-  for i = 3, redis.call('EXISTS', queues, off) > 0 and #ARGV or 0 do
+  for i = 3, #ARGV do
     local count = redis.call('HLEN', (keysOf(ARGV[i])))
     if count > 0 then counts[#counts + 1] = {ARGV[i], count} end
     if isOff(ARGV[i]) then closed[#closed + 1] = ARGV[i] end

@@ -11,7 +11,8 @@ import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
 
-const LEARN_EVERY_MS = 1_000;
+/** How often to read bindings again, at one command for each queue. Only an app with another separator changes them. */
+const LEARN_EVERY_MS = 5_000;
 /**
  * How often to look while a queue has no binding yet: an application declares its queues at its start, perhaps just
  * before a task is sent to it.

@@ -55,10 +55,10 @@ export const redisTraits: BrokerTraits = {
 };
 
 export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): OperatorBroker {
-  const { client, db, prefix, told, openSubscriber, settleMs, cluster } = options;
+  const { client, db, prefix, told, openSubscriber, settleMs } = options;
   const [keys, lists] = [new BrokerKeys(prefix), new QueueLists({ client, prefix, told })];
   const broker = new RedisBroker({ client, prefix, lists, ...(settleMs === undefined ? {} : { settleMs }) });
-  const [holdings, addressOf] = [new CeleryHoldings(client, keys), addressesOf({ db, prefix, lists })];
+  const addressOf = addressesOf({ db, prefix, lists });
   const schedule = new RedisSchedule({ client, prefix, lists });
   return {
     traits: redisTraits,
@@ -73,16 +73,7 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     resume: (podUids) => broker.resume(podUids),
     setRules: (rules) => broker.setRules(rules),
     publish: (entries) => broker.push(entries.map((entry) => pushedMessage(entry, addressOf))),
-    readDepths: async ({ queues, podUids }) => {
-      await lists.learn(queues);
-      const [read, scheduled] = await Promise.all([
-        readBrokerDepths(client, prefix, { queues, podUids, separators: lists.separators(queues) }),
-        schedule.count(queues),
-      ]);
-      const own = read.books.filter(({ name, silentSeconds }) => isOwnBook(name, cluster, silentSeconds));
-      const depths = withCelery(read, await holdings.count(own, Date.now()));
-      return { ...depths, schedule: scheduled, unread: unreadOf(depths.lists, lists) };
-    },
+    ...depthReaders(options, lists, schedule),
     setAside: (queue, ids, forMs) => new RedisLines({ client, prefix, lists }).setAside(queue, ids, forMs),
     tendLines: (queue) => new RedisLines({ client, prefix, lists }).tend(queue, SOON_MS),
     hearShutdowns: ({ left, missed, refused = () => undefined }) =>
@@ -102,6 +93,34 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     addressOf,
     findFailure: () => Promise.resolve(undefined),
     close: () => Promise.resolve(),
+  };
+}
+
+function depthReaders(
+  { client, prefix, cluster }: RedisOperatorBrokerOptions,
+  lists: QueueLists,
+  schedule: RedisSchedule,
+): Pick<OperatorBroker, 'readDepths' | 'hasMessages'> {
+  const keys = new BrokerKeys(prefix);
+  const holdings = new CeleryHoldings(client, keys);
+  let bookKeys: readonly string[] = [];
+  return {
+    readDepths: async ({ queues, podUids }) => {
+      await lists.learn(queues);
+      const [read, scheduled] = await Promise.all([
+        readBrokerDepths(client, prefix, { queues, podUids, separators: lists.separators(queues) }),
+        schedule.count(queues),
+      ]);
+      bookKeys = read.books.map(({ name }) => keys.book(name).unacked);
+      const own = read.books.filter(({ name, silentSeconds }) => isOwnBook(name, cluster, silentSeconds));
+      const depths = withCelery(read, await holdings.count(own, Date.now()));
+      return { ...depths, schedule: scheduled, unread: unreadOf(depths.lists, lists) };
+    },
+    hasMessages: async (queues) => {
+      const separators = lists.separators(queues);
+      const waiting = queues.flatMap((queue) => [...lists.listsOf(queue, separators), `${keys.lines(queue)}texts`]);
+      return (await answered(client.exists([keys.unacked, ...bookKeys, ...waiting]))) > 0;
+    },
   };
 }
 

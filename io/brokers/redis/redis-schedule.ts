@@ -15,11 +15,6 @@ const NAMES_A_CALL = 500;
 const MOST_UPCOMING = 1_000;
 
 const script = redisScript(scheduleScript);
-const base = `ARGV[1] .. '${new BrokerKeys('').schedule}`;
-/** The operator counts four times a second, and most schedules are empty. */
-const countScript = redisScript(
-  `if redis.call('EXISTS', ${base}queues', ${base}off') == 0 then return {-1, {}, {}} end\n${scheduleScript}`,
-);
 
 /** Sends messages to RabbitMQ. Says of each whether it arrived, or undefined if that is unknown. Never rejects. */
 export type SendDue = (messages: readonly Publication[]) => Promise<readonly (boolean | undefined)[]>;
@@ -150,8 +145,7 @@ export class RedisSchedule implements WorkerSchedule {
 
   #run<Reply>(operation: string, args: readonly ScriptArgument[]): Promise<Reply> {
     const { client, prefix } = this.#options;
-    const chosen = operation === 'count' ? countScript : script;
-    return answered(chosen.run(client, [], [prefix, operation, ...args])) as Promise<Reply>;
+    return answered(script.run(client, [], [prefix, operation, ...args])) as Promise<Reply>;
   }
 }
 

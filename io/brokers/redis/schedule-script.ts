@@ -22,6 +22,14 @@ const MOST_INSPECTED = 1_000;
 
 const keys = new BrokerKeys('');
 
+/** The operator and every worker poll the schedule, and it is usually empty. One command answers them then. */
+const whileEmptyLua = `do
+  local queues, off = ARGV[1] .. '${keys.schedule}queues', ARGV[1] .. '${keys.schedule}off'
+  if ARGV[2] == 'release' and redis.call('EXISTS', queues) == 0 then return {-1, '', {}} end
+  if ARGV[2] == 'count' and redis.call('EXISTS', queues, off) == 0 then return {-1, {}, {}} end
+end
+`;
+
 /**
  * The schedule: messages that wait for their eta. The operator, the TypeScript worker and the launcher all run this script.
  * ARGV: the prefix of the keys, the name of an operation, and its arguments. All times are those of the server.
@@ -29,7 +37,7 @@ const keys = new BrokerKeys('');
  * Two messages with the same id and the same `copy` are one. A message without a list belongs to RabbitMQ: `release` lends
  * it to the caller, who sends it and then calls `confirm`.
  */
-export const scheduleScript = `${boundedWritesLua}${markRevokedLua}${revokeParkedLua}${discardsLua}local prefix = ARGV[1]${scheduleFunctionsLua}
+export const scheduleScript = `${whileEmptyLua}${boundedWritesLua}${markRevokedLua}${revokeParkedLua}${discardsLua}local prefix = ARGV[1]${scheduleFunctionsLua}
 local operations = {}
 
 -- Call it before any other write: a server that is full lets a script go on once it has written.
@@ -210,7 +218,7 @@ end
 -- those that are off.
 function operations.count()
   local counts, closed = {}, {}
-  for i = 3, redis.call('EXISTS', queues, off) > 0 and #ARGV or 0 do
+  for i = 3, #ARGV do
     local count = redis.call('HLEN', (keysOf(ARGV[i])))
     if count > 0 then counts[#counts + 1] = {ARGV[i], count} end
     if isOff(ARGV[i]) then closed[#closed + 1] = ARGV[i] end

@@ -134,10 +134,13 @@ class RedisIntake(Intake):
         return True
 
     def work_waits(self, consumer: Consumer) -> bool:
+        lists = [self._books.prefix + name for name in self._lists_without_rules(consumer)]
+        if not lists or not self._books.client.exists(*lists):
+            return False
         with self._books.client.pipeline() as pipe:
             pipe.hlen(self._books.messages_key)
-            for name in self._lists_without_rules(consumer):
-                pipe.llen(self._books.prefix + name)
+            for name in lists:
+                pipe.llen(name)
             held, *lengths = pipe.execute()
         return not held and any(lengths)
 

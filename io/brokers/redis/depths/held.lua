@@ -2,8 +2,8 @@
 --
 -- taken            (pod UID, n, queue, count) in the book of TypeScript workers
 -- servedElsewhere  the queues of some messages that workers outside of WorkerPools have
--- books            for each Celery worker's book a list: its name, the seconds since its worker reported, the number
---                  of messages, and their tags unless they are too many
+-- books            for each Celery worker's book a list: its name, the seconds since its worker reported (empty while
+--                  all books are empty), the number of messages, and their tags unless they are too many
 
 -- More tags than this are not read in one call: the script would block all other clients for too long.
 local MOST_TAGS = 20000
@@ -55,9 +55,21 @@ local function readSharedBook(book)
   end
 end
 
+local function isAnyHeld(names)
+  local keys = {prefix .. 'unacked'}
+  for at, name in ipairs(names) do keys[at + 1] = prefix .. 'unacked:' .. name end
+  return anyOf(keys)
+end
+
 local function readHeld()
-  local tagsLeft = MOST_TAGS - redis.call('HLEN', prefix .. 'unacked')
   local names, held = redis.call('HKEYS', prefix .. 'arp:books'), 0
+  if not isAnyHeld(names) then
+    local books = add('books', {})
+    for at, name in ipairs(names) do books[at] = {name, '', 0} end
+    add('taken', {})
+    return
+  end
+  local tagsLeft = MOST_TAGS - redis.call('HLEN', prefix .. 'unacked')
   for _, name in ipairs(names) do held = held + redis.call('HLEN', prefix .. 'unacked:' .. name) end
   if tagsLeft < 0 or held > MOST_HELD then return end
   readBooks(names, tagsLeft)

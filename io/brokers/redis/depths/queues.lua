@@ -31,11 +31,18 @@ local function readQueues(queues)
   local waiting, takenEver, lists, dead = add('waiting', {}), add('takenEver', {}), add('lists', {}), add('dead', {})
   local lines = add('lines', {})
   local totals = #queues > 0 and redis.call('HMGET', prefix .. 'arp:traffic:taken', unpack(queues))
+  local keysByQueue, allKeys = {}, {}
   for q, queue in ipairs(queues) do
     local keys = {prefix .. 'arp:dead:' .. queue, prefix .. queue}
     for s, step in ipairs(request.steps) do keys[s + 2] = keys[2] .. step end
+    keysByQueue[q] = keys
+    for _, key in ipairs(keys) do allKeys[#allKeys + 1] = key end
+  end
+  local areAllEmpty = #queues > 1 and not anyOf(allKeys)
+  for q, queue in ipairs(queues) do
+    local keys = keysByQueue[q]
     waiting[q], takenEver[q] = 0, tonumber(totals[q] or '0')
-    for k = 1, anyOf(keys) and #keys or 0 do
+    for k = 1, not areAllEmpty and anyOf(keys) and #keys or 0 do
       local count = lengthOf(keys[k])
       if k > 1 then waiting[q] = waiting[q] + count end
       if k == 1 and count > 0 then append(dead, queue, count) end

@@ -50,14 +50,8 @@ end
 
 readQueues(request.queues)
 if request.podUids then
-  local keys = {'unacked', 'arp:books', 'arp:unknown', 'arp:traffic', 'arp:traffic:failed'}
-  for at, key in ipairs(keys) do keys[at] = prefix .. key end
-  if anyOf(keys) then
-    readHeld()
-    readRules()
-  else
-    add('taken', {})
-  end
+  readHeld()
+  if anyOf({prefix .. 'arp:unknown', prefix .. 'arp:traffic', prefix .. 'arp:traffic:failed'}) then readRules() end
   add('linedQueues', linedQueues)
   readPods(request.podUids)
 end

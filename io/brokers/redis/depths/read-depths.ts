@@ -27,7 +27,7 @@ export interface BookTags {
   readonly count: number;
   /** Empty if there are too many to read in one call. */
   readonly tags: readonly string[];
-  /** How long ago the worker last reported. Undefined if it has not yet. */
+  /** How long ago the worker last reported. Undefined if it has not yet, or if all books are empty. */
   readonly silentSeconds?: number;
 }
 

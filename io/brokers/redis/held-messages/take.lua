@@ -83,6 +83,15 @@ local function look(queue, s, key)
   end
   return length ~= 0
 end
+-- An idle worker with several queues learns from one command that all their lists are empty.
+local function areListsEmpty()
+  local keys = {}
+  for _, name in ipairs(request.queues) do
+    for _, step in ipairs(request.steps) do keys[#keys + 1] = worker.lists .. name .. step end
+  end
+  return #keys <= 1000 and redis.pcall('EXISTS', unpack(keys)) == 0
+end
+local isIdle = #request.queues > 1 and atWork == 0 and #(request.ended or {}) == 0 and areListsEmpty()
 local function lookIntoLists(queue)
   local name, keys = queue.name, {}
   look(queue, 1, worker.lists .. name .. request.steps[1])
@@ -117,7 +126,7 @@ end
 for q, name in ipairs(request.queues) do
   local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
   queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
-  if hasKeyRules(queue.rule) then lookIntoLines(queue) else lookIntoLists(queue) end
+  if hasKeyRules(queue.rule) then lookIntoLines(queue) elseif not isIdle then lookIntoLists(queue) end
   queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.lines and queue.lines.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
