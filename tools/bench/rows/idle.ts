@@ -1,3 +1,5 @@
+import { connect } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import type { Bench } from '../bench.ts';
@@ -71,18 +73,22 @@ function commandsOfPools(bench: Bench, runtime: Runtime): Promise<number> {
   return withIdlePools(bench, runtime, async (database) => {
     const forMs = waitMs(bench.options, FOR_MS);
     await sleep(waitMs(bench.options, POOLS_START_MS));
-    const names: string[] = [];
-    const monitor = await bench.redis.monitor();
-    monitor.on('monitor', (_time: string, [name = '']: readonly string[], _source: string, db: string) => {
-      if (Number(db) === database) names.push(name.toUpperCase());
-    });
-    await sleep(forMs);
-    monitor.disconnect();
+    const lines = (await monitor(bench.redisUrl, forMs)).matchAll(/^\+\S+ \[(\d+) \S+\] "([^"]+)"/gm);
+    const names = [...lines].flatMap(([, db, name = '']) => (Number(db) === database ? name.toUpperCase() : []));
     const frequent = [...Map.groupBy(names, (name) => name)].toSorted(([, a], [, b]) => b.length - a.length);
     const rates = frequent.map(([name, calls]) => `${name} ${(calls.length / (forMs / 1000)).toFixed(1)}`);
     progress(`  commands a second with ${runtime} pods: ${rates.join(', ')}`);
     return names.length / (forMs / 1000);
   });
+}
+
+/** Uses a plain socket, because the `monitor()` of ioredis throws if a command arrives together with the first reply. */
+async function monitor(redisUrl: string, forMs: number): Promise<string> {
+  const { hostname, port } = new URL(redisUrl);
+  const socket = connect(Number(port), hostname);
+  socket.write('MONITOR\r\n');
+  const [output] = await Promise.all([text(socket), sleep(forMs).then(() => socket.end())]);
+  return output;
 }
 
 async function commands(redis: Redis): Promise<number> {
