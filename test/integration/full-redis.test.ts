@@ -21,7 +21,7 @@ import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 const app = join(REPOSITORY, 'test/integration/celery/full_redis.py');
-const tasks = join(REPOSITORY, 'test/integration/tasks/full-redis-tasks.ts');
+const tasks = join(REPOSITORY, 'test/integration/full-redis-tasks.ts');
 const mebibyte = 1024 * 1024;
 const patiently = { timeout: 90_000, interval: 200 };
 
