@@ -58,7 +58,6 @@ export const waitingRow = (id: string, hasPool: boolean): Row => ({
     const { api, namespace } = bench;
     await afresh(bench);
     await namespace.create('TaskQueue', withoutWorkers, {});
-    if (hasPool) await namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
     const values = await withChainClient(bench, canvasQueue, (client) => measure(bench, client, hasPool));
     for (const resource of [...(hasPool ? [resources.workerPools] : []), resources.taskQueues])
       await api.expect('DELETE', `${collectionPath(resource, namespace.name)}/${withoutWorkers}`);
@@ -80,6 +79,8 @@ type Samples = { readonly now: string; readonly tomorrow: string };
 async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Promise<Values> {
   const { operators, options, redis, redisUrl } = bench;
   const samples = await driveClient<Samples>({ options, redisUrl, queue: withoutWorkers, canvasQueue }, 'samples', []);
+  // With the pool, the client would have sent the samples straight to their queue.
+  if (hasPool) await bench.namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
   const quickSeconds = (): Promise<number> => sentAndRead(client, { count: 1 }, options);
   const untilDue = (tasks: number): Promise<void> =>
     until(`${tasks} tasks are due`, patienceMs(options), async () => (await dueIn(bench, withoutWorkers)) >= tasks);
