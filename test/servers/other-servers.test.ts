@@ -69,7 +69,7 @@ describe.each(otherServers)('on %s', (name) => {
 
   test('a full server takes results until its reserve is used up, and bounded writes always', async () => {
     const own = client();
-    await own.set('ballast', 'x'.repeat(20_000_000));
+    await own.setrange('ballast', 20_000_000, 'x');
     const limit = Number(/used_memory:(\d+)/.exec(await own.info('memory'))?.[1]) - 500_000;
     await own.config('SET', 'maxmemory', limit);
     const writes = Array.from({ length: 40 }, (_, at) => [{ id: `full-${at}`, text: 'x'.repeat(100_000) }]);
