@@ -76,6 +76,8 @@ export interface OperatorBroker extends Pick<
    * broker cannot tell that more cheaply than its depths.
    */
   hasMessages?(queues: readonly string[]): Promise<boolean>;
+  /** The Redis keys that store a queue's messages, for measuring their memory. */
+  messageKeysOf(queue: string): Readonly<Record<'waiting' | 'scheduled' | 'dead', readonly string[]>>;
   /**
    * Sorts a portion of a queue's messages into its lines, or returns one to the queue if its rules by key are gone. For a
    * queue with such rules that a WorkerPool serves, it is called about every second, and again at once while work is left.

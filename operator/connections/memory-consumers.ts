@@ -3,7 +3,7 @@
 import { serverText } from '#core/connection/redis-address.ts';
 import { counted } from '#core/why/why.ts';
 import { recordKey } from '#io/attempts/attempt-record.ts';
-import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';
 import { historyKeys } from '#io/history/redis/history-keys.ts';
 import { logKeys } from '#io/logs/kept-logs.ts';
@@ -32,7 +32,7 @@ export async function findMemoryConsumers(
   const { brokerClient, results, settings } = connection;
   const resultsServer = serverText(settings.operatorResults);
   const brokerServer = hasOneRedis(connection) ? resultsServer : serverText(settings.operatorBroker);
-  const ofBroker = reading === undefined ? [] : messageGroups(new BrokerKeys(settings.keyPrefix), reading);
+  const ofBroker = reading === undefined ? [] : messageGroups(connection.broker, reading);
   const groups = [
     ...ofBroker.map((group) => ({ ...group, client: brokerClient, server: brokerServer })),
     ...recordGroups(connection).map((group) => ({ ...group, client: results, server: resultsServer })),
@@ -42,21 +42,21 @@ export async function findMemoryConsumers(
   );
 }
 
-function messageGroups(keys: BrokerKeys, { waiting, lists, schedule, dead }: DepthReading): readonly KeyGroup[] {
+function messageGroups(broker: OperatorBroker, { waiting, schedule, dead }: DepthReading): readonly KeyGroup[] {
   return [
     ...longestQueues(waiting).map(([queue, count]) => ({
       what: `${counted(count, 'waiting task')} in queue ${queue}`,
-      keys: [keys.list(queue), ...(lists?.get(queue) ?? []), `${keys.lines(queue)}texts`],
+      keys: broker.messageKeysOf(queue).waiting,
       remedy: 'pause the senders until workers have drained the backlog',
     })),
     ...longestQueues(schedule?.counts).map(([queue, count]) => ({
       what: `${counted(count, 'task')} with an eta in queue ${queue}`,
-      keys: [`${keys.schedule}entries:${queue}`, `${keys.schedule}due:${queue}`],
+      keys: broker.messageKeysOf(queue).scheduled,
       remedy: 'drop the scheduled tasks that are no longer needed',
     })),
     ...longestQueues(dead).map(([queue, count]) => ({
       what: `${counted(count, 'dead letter')} of queue ${queue}`,
-      keys: [keys.dead(queue)],
+      keys: broker.messageKeysOf(queue).dead,
       remedy: 'drop the dead letters',
     })),
   ];

@@ -120,6 +120,7 @@ type AnsweredByBooks = Pick<
   | 'answerWhereKnown'
   | 'addressOf'
   | 'dropsLeft'
+  | 'messageKeysOf'
 >;
 
 /** The methods that need only Redis. Each is named, so a new method of the interface does not ask Redis unnoticed. */
@@ -136,6 +137,7 @@ function answeredByBooks(books: AnsweredByBooks): AnsweredByBooks {
     answerWhereKnown: books.answerWhereKnown,
     addressOf: books.addressOf,
     dropsLeft: (forSeconds) => books.dropsLeft(forSeconds),
+    messageKeysOf: (queue) => books.messageKeysOf(queue),
   };
 }
 

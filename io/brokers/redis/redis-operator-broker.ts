@@ -100,9 +100,13 @@ function depthReaders(
   { client, prefix, cluster }: RedisOperatorBrokerOptions,
   lists: QueueLists,
   schedule: RedisSchedule,
-): Pick<OperatorBroker, 'readDepths' | 'hasMessages'> {
+): Pick<OperatorBroker, 'readDepths' | 'hasMessages' | 'messageKeysOf'> {
   const keys = new BrokerKeys(prefix);
   const holdings = new CeleryHoldings(client, keys);
+  const waitingKeys = (queue: string, separators?: ReadonlySet<string>): readonly string[] => [
+    ...lists.listsOf(queue, separators),
+    `${keys.lines(queue)}texts`,
+  ];
   let bookKeys: readonly string[] = [];
   return {
     readDepths: async ({ queues, podUids }) => {
@@ -118,9 +122,14 @@ function depthReaders(
     },
     hasMessages: async (queues) => {
       const separators = lists.separators(queues);
-      const waiting = queues.flatMap((queue) => [...lists.listsOf(queue, separators), `${keys.lines(queue)}texts`]);
+      const waiting = queues.flatMap((queue) => waitingKeys(queue, separators));
       return (await answered(client.exists([keys.unacked, ...bookKeys, ...waiting]))) > 0;
     },
+    messageKeysOf: (queue) => ({
+      waiting: waitingKeys(queue),
+      scheduled: [`${keys.schedule}entries:${queue}`, `${keys.schedule}due:${queue}`],
+      dead: [keys.dead(queue)],
+    }),
   };
 }
 
