@@ -34,12 +34,6 @@ export const waitingRow = (id: string, hasPool: boolean): Row => ({
   figures: (options) => {
     const runs = `${counted(sized(options, usual))} small runs that wait ${hasPool ? 'for a pool at zero' : 'for the engine'}`;
     const better = 'Lower';
-    const whole = {
-      key: 'whole',
-      what: `${runs}: new leader started → their queue's status counts all`,
-      unit: 's',
-      better,
-    } as const;
     return [
       {
         ...{ key: 'taken', what: `${runs}: in their queue → all taken`, unit: 's', better },
@@ -51,7 +45,6 @@ export const waitingRow = (id: string, hasPool: boolean): Row => ({
       { key: 'cpu', what: `${runs}: operator, share of one core`, unit: '%', better },
       { key: 'quick', what: `${runs}: chain of 3 beside them, sent → result read`, unit: 'ms', better },
       { key: 'firstChain', what: `${runs}: new leader started → a chain of 3 has ended`, unit: 's', better },
-      ...(hasPool ? [whole] : []),
     ];
   },
   ours: async (bench) => {
@@ -97,13 +90,7 @@ async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Pro
   while (quick.length < repeats(options, quickChains)) quick.push((await quickSeconds()) * 1000);
 
   await operators.end('SIGTERM');
-  // With one more, the count that the old leader has left in the status does not pass for that of the new one.
-  await redis.lpush(canvasQueue, withNewIds(samples.now));
-  const [firstChain, whole] = await Promise.all([
-    quickSeconds(),
-    secondsOf(untilDue(hasPool ? due + 1 : 1)),
-    operators.begin(),
-  ]);
+  const [firstChain] = await Promise.all([quickSeconds(), operators.begin()]);
   const memory = { rss: after.rss - before.rss, redis: after.redis - before.redis };
   return {
     taken,
