@@ -70,7 +70,7 @@ async function afresh({ operators, redis }: Bench): Promise<void> {
 type Samples = { readonly now: string; readonly tomorrow: string };
 
 async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Promise<Values> {
-  const { operators, options, redis, redisUrl } = bench;
+  const { operators, options, redisUrl } = bench;
   const samples = await driveClient<Samples>({ options, redisUrl, queue: withoutWorkers, canvasQueue }, 'samples', []);
   // With the pool, the client would have sent the samples straight to their queue.
   if (hasPool) await bench.namespace.create('WorkerPool', withoutWorkers, { queues: [withoutWorkers], replicas: 0 });
@@ -99,7 +99,6 @@ async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Pro
     cpu: after.cpu,
     quick: median(quick),
     firstChain,
-    ...(hasPool ? { whole } : {}),
   };
 }
 
