@@ -1,6 +1,5 @@
 import type { Chance } from '../kernel/chance.ts';
 import type { FaultKind } from '../kernel/faults.ts';
-import type { SeedOptions } from '../seed-run.ts';
 import type { Swarm } from '../swarm.ts';
 import { neverMs, type SentSwarm } from './sent-swarm.ts';
 
@@ -33,11 +32,11 @@ export function withAimedFaults(drawn: Swarm, kinds: readonly AimedKind[]): Swar
 }
 
 /** Worlds in which workers drive four canvases, among these faults. */
-export function drivenWorlds(kinds: readonly AimedKind[], change: Partial<SentSwarm> = {}): SeedOptions {
+export function drivenWorlds(kinds: readonly AimedKind[], change: Partial<SentSwarm> = {}) {
   const driven = { canvases: 4, workflowAfterMs: neverMs, maxRunning: undefined, hasOldWorkers: false, ...change };
   return {
     canvasesSent: true,
     kinds: [],
-    swarm: (drawn) => withAimedFaults({ ...drawn, isCelery: false, sent: { ...drawn.sent!, ...driven } }, kinds),
+    swarm: (drawn: Swarm) => withAimedFaults({ ...drawn, isCelery: false, sent: { ...drawn.sent!, ...driven } }, kinds),
   };
 }
