@@ -29,5 +29,16 @@ spec:
       containers:
         - name: redis
           image: docker.io/valkey/valkey:8.1.12
-          args: [redis-server, --appendonly, 'yes', --maxmemory, 256mb, --maxmemory-policy, noeviction, --protected-mode, 'no']
+          args:
+            [
+              redis-server,
+              --appendonly,
+              'yes',
+              --maxmemory,
+              256mb,
+              --maxmemory-policy,
+              noeviction,
+              --protected-mode,
+              'no',
+            ]
           readinessProbe: { tcpSocket: { port: 6379 }, periodSeconds: 1 }

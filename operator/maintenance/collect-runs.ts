@@ -5,11 +5,12 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { droppedRunSeconds } from '#io/runs/run-keys.ts';
 import type { RunEnd, RunRetention } from '#io/runs/redis/retention/run-retention.ts';
+import { ignoresResult, sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
 const intervalMs = 15_000;
-/** The client of a deleted Workflow is told its end from the run's results, which has to happen first. */
+/** The client of a deleted Workflow is told its end from the run's results, which usually takes a moment. */
 const graceMs = 5_000;
 const concurrency = 32;
 
@@ -46,6 +47,8 @@ class RunCollector {
   readonly #deps: JobDeps;
   /** Since when the Workflow of a run is known to be gone, by the run's UID. */
   readonly #goneSinceMs = new Map<string, number>();
+  /** Where the clients of deleted canvases expect the outcome, by the run's UID. */
+  readonly #clientResultIds = new Map<string, string>();
   /** The ends of runs without an object, which the operator no longer has in memory. */
   readonly #settled = new Map<string, RunEnd>();
   #hasIndexedPastRuns = false;
@@ -58,6 +61,9 @@ class RunCollector {
 
   noteDeleted(workflow: Workflow): void {
     this.#goneSinceMs.set(runUidOf(workflow), this.#deps.timers.nowMs());
+    const isUnread = ignoresResult(workflow) && workflow.status?.state === 'Succeeded';
+    const resultId = isUnread ? undefined : sentCanvasOf(workflow)?.taskId;
+    if (resultId !== undefined) this.#clientResultIds.set(runUidOf(workflow), resultId);
     this.#scope.runWithin(2 * graceMs);
   }
 
@@ -78,10 +84,13 @@ class RunCollector {
     );
     const dueBeforeMs = timers.nowMs() - graceMs;
     const due = [...this.#goneSinceMs].flatMap(([uid, sinceMs]) => (sinceMs <= dueBeforeMs ? uid : []));
-    for (const uid of due) if (!orphans.has(uid)) this.#goneSinceMs.delete(uid);
+    for (const uid of due.filter((each) => !orphans.has(each))) {
+      this.#goneSinceMs.delete(uid);
+      this.#clientResultIds.delete(uid);
+    }
     await this.#forEach(
       due.filter((uid) => orphans.has(uid)),
-      (uid) => this.#retention.delete(uid),
+      (uid) => this.#retention.delete(uid, this.#clientResultIds.get(uid)),
     );
     await this.#compact(workflows, index);
     await this.#confirmGone([...orphans].filter((uid) => !this.#goneSinceMs.has(uid)));

@@ -39,16 +39,25 @@ function deleteOn({ connection, runWithin }: JobScope, deps: JobDeps): Connectio
   const objects = objectStoreOf(connection, config);
   const store = objects === undefined ? undefined : new BookedValueStore(objects, books);
   let usersAtMs = -Infinity;
+  // Since when runs without a Workflow have had state: as of the last look, and of this one.
+  let [waitingSinceMs, stillWaiting] = [new Map<string, number>(), new Map<string, number>()];
   const staleAmong: StaleAmong = async (runs) => {
     const orphans = await withoutListedOwner(runs, deps);
     const reserved = await readReservations(connection.results, connection.settings.resultKeyPrefix, orphans);
-    if ([...reserved.values()].some(({ hasState }) => hasState)) runWithin(collectedMs);
+    // The state of a run of an older release may only expire, so a run hastens the looks for a limited time.
+    for (const [run, { hasState }] of reserved) {
+      if (!hasState) continue;
+      const sinceMs = waitingSinceMs.get(run) ?? nowMs();
+      stillWaiting.set(run, sinceMs);
+      if (nowMs() - sinceMs < 6 * collectedMs) runWithin(collectedMs);
+    }
     const unread = orphans.filter((run) => !reserved.has(run));
     // The local copy may lack a Workflow that has just been created, or that another operator drives.
     return unread.length === 0 ? [] : notNeededBy(await deps.reflectors.workflows.listAfresh(), unread, nowMs());
   };
   const look = async (): Promise<void> => {
     const folders = await books.runs();
+    [waitingSinceMs, stillWaiting] = [stillWaiting, new Map<string, number>()];
     for (const folder of await staleFolders(cached, folders, staleAmong)) {
       if (isCacheFolder(folder)) await cached.forget(folder);
       // The operator mounts no volumes of users. The next worker that runs deletes the values there.

@@ -3314,10 +3314,10 @@ local function decide(uid, step, outcome, resultKey, isChordMember)
     local owesErrbacks = outcome == 'Failed' and string.match(earlier or '', '^%S+') == outcome and not hasStoredEnd(resultKey)
     return owesErrbacks and 'Granted' or 'TakenOver'
   end
+  if owner == 'Finished' then return 'Duplicate' end
   if not index then
     return redis.call('EXISTS', prefix .. 'arp:r:' .. uid .. ':h') == 1 and 'TakenOver' or 'Unrecorded'
   end
-  if owner == 'Finished' then return 'Duplicate' end
   if earlier then
     local isStored = hasStoredEnd(resultKey)
     if string.match(earlier, '^%S+') == outcome then return (isChordMember or not isStored) and 'Granted' or 'Duplicate' end

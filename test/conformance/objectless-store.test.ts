@@ -162,6 +162,7 @@ function recordsInRedis(): RecordPlace {
     setResult: (id, text) => client.set(resultKeysOf(prefix) + id, text),
     hasResult: async (id) => (await client.exists(resultKeysOf(prefix) + id)) === 1,
     beginRun: (uid) => client.set(new RunKeys(prefix).head(uid), ''),
+    setFull: (isFull) => client.config('SET', 'maxmemory', isFull ? '1' : '0'),
   };
 }
 

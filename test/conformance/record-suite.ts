@@ -19,6 +19,8 @@ export interface RecordPlace {
   readonly addAsClient: (record: NewRecord) => Promise<AddVerdict>;
   readonly setResult: (id: string, text: string) => Promise<unknown>;
   readonly hasResult: (id: string) => Promise<boolean>;
+  /** Makes the store full or not. Absent if it cannot be. */
+  readonly setFull?: (isFull: boolean) => Promise<unknown>;
   /** Gives the engine a state for the run. */
   readonly beginRun: (uid: string) => Promise<unknown>;
 }
@@ -191,6 +193,14 @@ export function recordSuite(open: () => RecordPlace): void {
     await finish('b', { maxFinished: 1 });
     expect([await records.sizes(), (await store.look()).owed]).toEqual([{ Live: 1, Succeeded: 1 }, []]);
     expect(await records.add(recordOf('a'))).toBe('Taken');
+  });
+
+  test('a full store drops a finished run at once, unless it is owed, and still stops its steps', async () => {
+    const { records, finish, claim, setFull } = await withRecords(recordOf('a', { isOwed: true }), recordOf('b'));
+    await setFull?.(true);
+    await Promise.all([finish('a'), finish('b')]).finally(() => setFull?.(false));
+    const kept = (await records.read(['a', 'b'])).flatMap((each) => each?.name ?? []);
+    expect([kept, await claim('b', 1)]).toEqual([setFull === undefined ? ['a', 'b'] : ['a'], 'Duplicate']);
   });
 
   test('the backlog gives the first runs of each queue, however long another queue is', async () => {

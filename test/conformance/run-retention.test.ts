@@ -2,13 +2,15 @@ import { expect, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeResultMeta } from '#core/celery/result-meta.ts';
+import { rootIdOf } from '#core/workflow/publish/message.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunRetention } from '#io/runs/redis/retention/run-retention.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
+import { valueRunsKey } from '#io/values/redis/value-books.ts';
 import { collectRuns } from '#operator/maintenance/collect-runs.ts';
 import { benchOf } from '../support/job-bench.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
-import { begun, request, succeeded } from '../support/run-requests.ts';
+import { begun, request, slot, succeeded } from '../support/run-requests.ts';
 
 const redis = redisOfFile();
 const keys = new RunKeys('');
@@ -107,4 +109,31 @@ test('a run stays while the API server has its Workflow or it has no object, wha
   };
   await expect.poll(left).toEqual(new Set([unseen, withoutObject]));
   bench.end();
+});
+
+test.for([
+  { clientState: 'PROGRESS', keepsOutcome: 1 },
+  { clientState: 'SUCCESS', keepsOutcome: 0 },
+])('the outcome of a deleted canvas stays while its client reads no end: $clientState', async (given) => {
+  const { client, store, retention } = storesOf('untold');
+  const { run, fence } = await begun(store);
+  await store.advance(run, request(fence, 0, { records: [{ at: 1, slot: slot('Succeeded', { given: true }) }] }));
+  await store.end(run);
+  const outcome = `celery-task-meta-${rootIdOf({ ...run, round: 0, roundsAt: [] })}`;
+  await client.set(outcome, '{"status": "SUCCESS"}', 'EX', 60);
+  await client.set('celery-task-meta-of-client', `{"status": "${given.clientState}"}`);
+  await retention.delete(run.uid, 'of-client');
+  expect(await client.exists(outcome)).toBe(given.keepsOutcome);
+});
+
+test('the large values of a canvas that was deleted before its end stay as long as its results', async () => {
+  const { client, store, retention } = storesOf('cut-short');
+  const { run, fence } = await begun(store);
+  await store.advance(run, request(fence, 0, { records: [{ at: 1, slot: slot('Succeeded', { given: true }) }] }));
+  await store.end(run);
+  const id = encodeTaskId({ ...run, round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });
+  await client.set(`celery-task-meta-${id}`, '{"status": "SUCCESS"}', 'EX', 600);
+  await client.sadd(valueRunsKey, run.uid);
+  await retention.delete(run.uid);
+  expect(await client.ttl(keys.ended(run.run48))).toBeGreaterThan(500);
 });

@@ -50,7 +50,8 @@ export function duplicatesAtSuccess(run: EndedRun): readonly string[] {
   return startedTasks(run).flatMap(({ slot, id }) => (hasGivenId(identity, slot) && id !== rootId ? id : []));
 }
 
-export function resultsAtDeletion(run: EndedRun): ResultsAtDeletion {
+/** `hasClientOutcome`: whether the client of a canvas has the outcome under its own id. */
+export function resultsAtDeletion(run: EndedRun, hasClientOutcome: boolean): ResultsAtDeletion {
   const { run48, head } = run;
   const [tasks, rootId] = [startedTasks(run), rootIdOf(identityOf(run))];
   const ids = [rootId, ...tasks.map(({ id }) => id)];
@@ -60,7 +61,9 @@ export function resultsAtDeletion(run: EndedRun): ResultsAtDeletion {
   const firstIds = aliased.map(({ at }) => taskIdOf({ run48, round: 0 }, { ...placeOfSlot(run.maps, at), attempt: 0 }));
   const duplicates = new Set([rootId, ...aliased.map(({ id }) => id), ...firstIds]);
   // The outcome is stored last, and expires as the client's app says.
-  return { ids, readable: [rootId, ...ids.filter((id) => !duplicates.has(id))], duplicates: [...duplicates] };
+  const readable = [rootId, ...ids.filter((id) => !duplicates.has(id))];
+  if (!hasClientOutcome) duplicates.delete(rootId);
+  return { ids, readable, duplicates: [...duplicates] };
 }
 
 function identityOf({ head: { uid, round, roundsAt }, run48 }: EndedRun): RunIdentity {

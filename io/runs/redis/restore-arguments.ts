@@ -31,8 +31,10 @@ function headFieldsOf(
   { head, maps, ledger }: Pick<RestoreRequest, 'head' | 'maps' | 'ledger'>,
 ): ScriptArgument[] {
   const grouped = [...maps].flatMap(([map, { groups }]) => (groups === undefined ? [] : [groupsField(map), groups]));
+  // A restored run is live, so it keeps results again.
+  const { isFinal: _, ...fields } = head;
   const headFields: ScriptArgument[] = Object.entries({
-    ...head,
+    ...fields,
     planVersion: grouped.length === 0 ? head.planVersion : `${head.planVersion}${withGroups}`,
     roundsAt: head.roundsAt.join(' '),
     run48: run.run48,

@@ -6,8 +6,7 @@
 --include ../../redis/reserve.lua
 
 local prefix, index, results, maxFinished, maxNames = unpack(ARGV, 1, 5)
--- In a full Redis, runs that have succeeded make room for those that wait.
-if isRedisFull(index) then maxFinished = 0 end
+local isFull = isRedisFull(index)
 local now, names, byName, ready, finished, entries = nowMs(), {}, {}, {}, {}, {}
 for at, run in ipairs(cjson.decode(ARGV[6])) do names[at], byName[run.name] = run.name, run end
 for _, run in ipairs(recordsNamed(prefix, index, names)) do
@@ -39,6 +38,17 @@ for at, name in ipairs(redis.call('ZRANGE', index .. 'finished', 0, math.min(mat
   dropped[at] = name
 end
 removeRecords(prefix, index, dropped)
+-- In a full Redis the others make room too, unless they are owed a Workflow. A tombstone still stops a redelivered step.
+if isFull then
+  local early = {}
+  for _, name in ipairs(redis.call('ZRANGE', index .. 'finished', -2000, -1)) do
+    if not redis.call('ZSCORE', index .. 'owed', name) then early[#early + 1] = name end
+  end
+  for _, run in ipairs(removeRecords(prefix, index, early)) do
+    redis.call('HSET', run.key, 'owner', 'Finished')
+    redis.call('EXPIRE', run.key, TOMBSTONE_SECONDS)
+  end
+end
 renew(index .. 'finished')
 renew(index .. 'records')
 return finished

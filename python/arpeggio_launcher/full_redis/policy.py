@@ -66,15 +66,19 @@ class FullRedis:
 
     def _write_to_broker(self, call: RefusedCall) -> list[Any]:
         """Besides tasks, kombu writes only bindings, locks and the replies of remote control."""
-        if any(words[0] in PUSH_COMMANDS and '.pidbox' not in str(words[1]) for words, _ in call.commands):
+        is_task = any(words[0] in PUSH_COMMANDS and '.pidbox' not in str(words[1]) for words, _ in call.commands)
+        if is_task and not self._is_consumer():
             return self._write_or_wait(call, self._books_key, is_beside_books=True)
         return run_in_script(call.client, call.commands, BOUNDED, self._books_key)
 
     def _write_to_results(self, call: RefusedCall) -> list[Any]:
-        """The consumer must not wait. It stores only the short end of a message that it is about to acknowledge."""
-        if not current_task and self._consumer == (os.getpid(), threading.get_ident()):
+        if self._is_consumer():
             return run_in_script(call.client, call.commands, BOUNDED, self._results_key)
         return self._write_or_wait(call, self._results_key, self._has_results_beside_books)
+
+    def _is_consumer(self) -> bool:
+        """The consumer must not wait. It writes only the end and the errbacks of a message that it will acknowledge."""
+        return not current_task and self._consumer == (os.getpid(), threading.get_ident())
 
     def _write_or_wait(self, call: RefusedCall, own_key: str, is_beside_books: bool) -> list[Any]:
         replies = _try_reserve(call, own_key)

@@ -6,7 +6,8 @@ import { BookedValueStore, ValueBooks } from '#io/values/redis/value-books.ts';
 test('a value is found again if its run was removed while it was being stored', async () => {
   const entered = new Set<string>();
   const redis = {
-    sadd: (_key: string, run: string) => Promise.resolve(entered.add(run)),
+    // The script that adds a run has it as its last argument.
+    evalsha: (...words: unknown[]) => Promise.resolve([entered.add(String(words.flat().at(-1)))]),
     srem: (_key: string, run: string) => Promise.resolve(entered.delete(run)),
     smembers: () => Promise.resolve([...entered]),
   } as unknown as Redis;

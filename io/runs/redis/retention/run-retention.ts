@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import { recordIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
-import { resultKeyPrefix } from '#core/celery/result-meta.ts';
+import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
 import {
   duplicatesAtSuccess,
   hasNoFailure,
@@ -16,6 +16,7 @@ import * as lua from '../../../brokers/lua-scripts.ts';
 import { historyKeys } from '../../../history/redis/history-keys.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../../redis/redis-script.ts';
 import { joinCountsKey } from '../../../values/redis/redis-join-books.ts';
+import { valueRunsKey } from '../../../values/redis/value-books.ts';
 import { afterlifeSeconds, RunKeys } from '../../run-keys.ts';
 import { readSlots } from '../read-slots.ts';
 import { releaseReferences } from './references.ts';
@@ -89,20 +90,31 @@ export class RunRetention {
     await this.#change(scripts.finishCompaction, uid, run, [rev, '', '']);
   }
 
-  /** Deletes the state of a run, and leaves the results that a client can read. */
-  async delete(uid: string): Promise<void> {
-    const { client } = this.#options;
+  /**
+   * Deletes the state of a run, and leaves the results that a client can read. `clientResultId` is where the client of a
+   * canvas expects the outcome. Until an end is stored there, the run's own outcome is no duplicate and stays.
+   */
+  async delete(uid: string, clientResultId?: string): Promise<void> {
+    const { client, prefix } = this.#options;
     const run = await readSlots({ ...this.#options, uid });
     if ((await client.hget(this.#keys.registry(shardOf(run48Of(uid))), run?.run48 ?? run48Of(uid))) === uid) return;
     await releaseReferences({ client, keys: this.#keys, uid }, 'Discard');
     let resultsMs = Infinity;
     if (run !== undefined) {
-      const { ids, readable, duplicates } = resultsAtDeletion(run);
-      const leftMs = await this.#leftMs(readable.map((id) => this.#resultPrefix + id));
+      const { ids, readable, duplicates } = resultsAtDeletion(run, await this.#hasEnd(clientResultId));
+      // A run that was cut short has no outcome that says how long its client's results refer to large values.
+      const hasValues = (await client.sismember(prefix + valueRunsKey, uid)) === 1;
+      const leftMs = await this.#leftMs((hasValues ? ids : readable).map((id) => this.#resultPrefix + id));
       resultsMs = leftMs.reduce((longest, each) => Math.max(longest, each), 0);
       if (!(await this.#deleteResults(run, [...ids.flatMap((id) => recordIdOf(id) ?? []), ...duplicates]))) return;
     }
     await this.#change(scripts.deleteRun, uid, run, [resultsMs === Infinity ? '' : resultsMs]);
+  }
+
+  async #hasEnd(id: string | undefined): Promise<boolean> {
+    if (id === undefined) return true;
+    const head = await this.#options.client.getrange(this.#resultPrefix + id, 0, 63);
+    return head !== '' && mayHaveEnded(head);
   }
 
   async #dropCopies(run: EndedRun): Promise<void> {
