@@ -5,7 +5,7 @@ import { isPythonJson, parsePythonJson } from '../base/python-json.ts';
 import { ok, type Result } from '../base/result.ts';
 import { decodeBase64 } from './base64.ts';
 import { malformed, type DecodeError } from './decode-error.ts';
-import { beforeEmptyEmbed, decodeEmbed, emptyEmbed } from './embed.ts';
+import { beforeEmptyEmbed, decodeEmbed, emptyEmbed, splitChainEmbed } from './embed.ts';
 import { taskIn } from './large-value.ts';
 import type { TaskMessage, TimeLimit } from './task-message.ts';
 
@@ -60,14 +60,21 @@ function decodeBody(body: unknown, { headers, properties, inflate }: BodyCover):
   return usual === undefined ? splitBody(text) : ok(usual);
 }
 
-/** Splits a body whose third part is empty, as most are, without reading that part. Undefined for any other body. */
+/** Splits a body whose third part is empty or only a chain, as most are. Undefined for any other body. */
 function splitUsualBody(text: string): Body | undefined {
   const start = beforeEmptyEmbed(text);
-  if (start === undefined) return undefined;
-  const short = `${start}]`;
-  const [argsText, kwargsText, more] = elements(short) ?? [];
+  const split = start === undefined ? splitChainEmbed(text) : { start, embed: emptyEmbed };
+  if (split === undefined) return undefined;
+  const short = `${split.start}]`;
+  const pair = argumentsIn(short);
+  if (pair === undefined || !isPythonJson(start === undefined ? text : short)) return undefined;
+  return { argsText: pair[0], kwargsText: pair[1], embed: split.embed };
+}
+
+function argumentsIn(text: string): readonly [args: JsonText, kwargs: JsonText] | undefined {
+  const [argsText, kwargsText, more] = elements(text) ?? [];
   const isPair = argsText?.startsWith('[') === true && kwargsText?.startsWith('{') === true && more === undefined;
-  return isPair && isPythonJson(short) ? { argsText, kwargsText, embed: emptyEmbed } : undefined;
+  return isPair ? [argsText, kwargsText] : undefined;
 }
 
 function splitBody(text: string): Result<Body, DecodeError> {

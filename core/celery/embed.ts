@@ -36,6 +36,18 @@ export function beforeEmptyEmbed(body: string): string | undefined {
   return end === undefined ? undefined : body.slice(0, -end.length);
 }
 
+const [beforeChain, afterChain] = [',{"callbacks":null,"errbacks":null,"chain":', ',"chord":null}]'];
+
+/**
+ * Splits a body whose third part has only a chain, as we write it. That saves two passes over the chain. `start` is the text
+ * up to the comma before that part; the caller must check that it holds two whole values.
+ */
+export function splitChainEmbed(body: string): { readonly start: string; readonly embed: Embed } | undefined {
+  const at = body.endsWith(afterChain) ? body.indexOf(beforeChain) : -1;
+  const chain = at === -1 ? undefined : elements(body.slice(at + beforeChain.length, -afterChain.length));
+  return chain && { start: body.slice(0, at), embed: { ...emptyEmbed, chain } };
+}
+
 /** Reads the third part of a body. Missing parts, null and `{}` count as empty; any other wrong shape is an error. */
 export function decodeEmbed(text: string): Result<Embed, DecodeError> {
   if (nothing.has(text)) return ok(emptyEmbed);

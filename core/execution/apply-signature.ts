@@ -49,7 +49,16 @@ export function applySignature(
   { place = [], chain = [] }: { readonly place?: readonly Option[]; readonly chain?: readonly JsonText[] } = {},
 ): Application {
   const decoded = decodeSignature(text);
-  return decoded.ok ? apply(withMore(withOptions(decoded.value, place), { chain }), given) : decoded;
+  return decoded.ok ? applyBefore(withOptions(decoded.value, place), chain, given) : decoded;
+}
+
+/** Applies a signature that these steps follow, the last one first. */
+export function applyBefore(signature: Signature, chain: readonly JsonText[], given: Given): Application {
+  if (signature.subtaskType !== null || signature.options.has('chain'))
+    return apply(withMore(signature, { chain }), given);
+  // A plain task carries the steps as they are, which saves joining and splitting their texts.
+  const draft = draftOf(signature, given, chain);
+  return ok({ drafts: [draft], child: taskTuple(draft.id), chords: noChords });
 }
 
 export function apply(signature: Signature, given: Given): Application {

@@ -21,9 +21,13 @@ export interface Given {
 }
 
 /** The message of one plain signature. A task without a queue of its own goes where its parent came from. */
-export function draftOf(signature: Signature, { parent, args, context }: Given): TaskMessageDraft {
+export function draftOf(
+  signature: Signature,
+  { parent, args, context }: Given,
+  chain = listOption(signature, 'chain'),
+): TaskMessageDraft {
   const { argsText, kwargsText, immutable, task } = signature;
-  const { embed, group, groupIndex } = linksOf(signature);
+  const { embed, group, groupIndex } = linksOf(signature, chain);
   const { eta, expires, timelimit, shadow } = timesOf(signature, context);
   const { queue, priority, replyTo } = destinationOf(signature, parent, context);
   // A prepared signature has its own stamps, shadow and reprs among its headers.
@@ -74,12 +78,15 @@ function ignoresResult(signature: Signature, { defaultsOf }: SettleContext): boo
   return said === undefined ? defaultsOf?.(signature.task)?.ignoreResult === true : said === 'true';
 }
 
-function linksOf(signature: Signature): Required<Pick<TaskMessageDraft, 'embed' | 'group' | 'groupIndex'>> {
+function linksOf(
+  signature: Signature,
+  chain: readonly JsonText[],
+): Required<Pick<TaskMessageDraft, 'embed' | 'group' | 'groupIndex'>> {
   return {
     embed: {
       callbacks: listOption(signature, 'link'),
       errbacks: listOption(signature, 'link_error'),
-      chain: listOption(signature, 'chain'),
+      chain,
       chord: presentOption(signature, 'chord'),
     },
     group: stringOption(signature, 'group_id') ?? null,

@@ -12,7 +12,7 @@ import { joinedHeaders } from '#core/celery/client-headers.ts';
 import { decodeString, encodeSignature, signature, type Signature } from '#core/celery/signature.ts';
 import { encodeStepIdHeader, stepIdHeader } from '#core/celery/step-id-header.ts';
 import { keyHeader, type TaskMessageDraft } from '#core/celery/task-message.ts';
-import { apply, type ChordHeader } from '#core/execution/apply-signature.ts';
+import { applyBefore, type ChordHeader } from '#core/execution/apply-signature.ts';
 import { withMore } from '#core/execution/composite.ts';
 import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import type { Driver } from './choose-driver.ts';
@@ -48,11 +48,7 @@ export function nativeRunOf(start: RunStart): NativeRun {
   const [first = signature(''), ...rest] = signaturesOf(start);
   const parent = { ...sender, rootId: rootIdOf(start) };
   const context = { nowMs, newId, origin, arityOf: () => undefined };
-  const applied = apply(withMore(first, { chain: rest.toReversed().map(encodeSignature) }), {
-    parent,
-    args: [],
-    context,
-  });
+  const applied = applyBefore(first, rest.toReversed().map(encodeSignature), { parent, args: [], context });
   if (!applied.ok) throw new Error(`the canvas cannot be written as Celery's messages: ${applied.error.message}`);
   const drafts = applied.value.drafts.map((draft, at) => {
     const parentId = stages[0]?.tasks[at]?.task.sent?.parentId ?? canvas.sent?.parentId ?? null;

@@ -126,3 +126,12 @@ test.for(['{"a":["b",true]}', '{"a":[1.0]}', '{"b":"x","1":"y"}', '{"a":{"b":{"c
     expect(decoded.ok && decoded.value.headers.get('own')).toBe(text);
   },
 );
+
+test.for([
+  { argsText: '[1]', chain: ['{"task":"a"}', '{"task":"b"}'] },
+  { argsText: '[1,{"callbacks":null,"errbacks":null,"chain":[2],"chord":null}]', chain: ['{"task":"a"}'] },
+])('a chain is told from the arguments $argsText', ({ argsText, chain }) => {
+  const embed = { callbacks: [], errbacks: [], chain, chord: undefined };
+  const draft = { id: 'a', task: 'add', queue: 'q', deliveryTag: 't', argsText, kwargsText: '{}', embed };
+  expect(decoded(encodeTaskMessage(draft as never))).toMatchObject({ argsText, kwargsText: '{}', embed });
+});

@@ -7,7 +7,7 @@ test('a value is found again if its run was removed while it was being stored', 
   const entered = new Set<string>();
   const redis = {
     // The script that adds a run has it as its last argument.
-    evalsha: (...words: unknown[]) => Promise.resolve([entered.add(String(words.flat().at(-1)))]),
+    call: (_command: string, words: string[]) => Promise.resolve([entered.add(words.at(-1)!)]),
     srem: (_key: string, run: string) => Promise.resolve(entered.delete(run)),
     smembers: () => Promise.resolve([...entered]),
   } as unknown as Redis;
