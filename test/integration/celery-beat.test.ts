@@ -227,7 +227,8 @@ PeriodicTask.objects.create(name='once', task='note', args='["once"]', clocked=c
   await lab.passDays(0.25);
   const { nextRunAt } = (await lab.entries())['daily'] ?? {};
   lab.start({ scheduler: 'django' });
-  await expect.poll(async () => Object.keys(await lab.entries()), patiently).toEqual(['daily', 'far']);
+  const entryNames = async () => Object.keys(await lab.entries()).sort();
+  await expect.poll(entryNames, patiently).toEqual(['daily', 'far']);
   await admin(`
 far = PeriodicTask.objects.get(name='far'); far.enabled = False; far.save()
 every = IntervalSchedule.objects.create(every=300_000, period='microseconds')
