@@ -19,8 +19,8 @@ const collectedMs = 10_000;
 
 /**
  * Deletes the large values of runs that nobody needs any more: their Workflow is gone and their results have expired, or
- * they ended so long ago that nothing of the run is kept. Looks when a connection opens, after a Workflow was deleted, and every few minutes. So it also
- * finds what was left while no operator ran.
+ * they ended so long ago that nothing of the run is kept. Looks when a connection opens, after a Workflow was deleted, and
+ * every few minutes. So it also finds what was left while no operator ran.
  */
 export const deleteStaleValues: Job = (deps, scopesIn) => ({
   close: deps.reflectors.workflows.subscribe(({ key, object }) => {

@@ -25,6 +25,7 @@ import {
   REVOKED_MS,
 } from '#io/brokers/broker-keys.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#io/brokers/redis/list-contents.ts';
+import { ADMISSION_SHARE } from '#io/redis/full-redis.ts';
 import { afterlifeSeconds, droppedRunSeconds, RunKeys } from '#io/runs/run-keys.ts';
 import { ROOT } from '../command.ts';
 
@@ -140,6 +141,7 @@ const constants: Readonly<Record<string, number | string>> = {
   CANVAS_RECORD_KEY: new RunKeys('').record(''),
   RECORD_SECONDS: afterlifeSeconds,
   TOMBSTONE_SECONDS: 600,
+  ADMISSION_SHARE,
   DROPPED_RUN_SECONDS: droppedRunSeconds,
   MAX_RECORD_BYTES: limits.liveSmallBytes,
 };

@@ -115,6 +115,8 @@ describe('kubectl get pastworkflows', () => {
         { task: 'add', args: [1] },
       ],
     });
+    const tasks = await itemsOf('workflowtasks', '-l', 'workflow=broken');
+    expect(tasks).toMatchObject([{ state: 'Failed', errorMessage: 'shut is not open' }, { state: 'Skipped' }]);
     await Promise.all([lab.delete('report'), lab.delete('broken')]);
     const failed = await itemsOf(
       'pastworkflows',

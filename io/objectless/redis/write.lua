@@ -33,7 +33,7 @@ if (redis.call('GET', revision) or '') ~= ARGV[1] then return 'Outdated' end
 -- New runs may use only half of the reserve. The rest is for finishing them.
 local share = 1
 for at = 7, #ARGV, 6 do
-  if ARGV[at] == 'Add' then share = 0.5 end
+  if ARGV[at] == 'Add' then share = ADMISSION_SHARE end
 end
 useReserve(revision, share)
 redis.call('SET', revision, ARGV[2])

@@ -73,7 +73,7 @@ end
 local function isParked(queue) return string.find(redis.call('HGET', rules, queue) or '', '{', 1, true) ~= nil end
 
 -- A message from RabbitMQ is new to Redis, so it may use only half of the reserve. The rest is for its result.
-local function admit(key) useReserve(key, 0.5) end
+local function admit(key) useReserve(key, ADMISSION_SHARE) end
 
 local taken, mayRun = {}, {verdict = 'Run'}
 local function enter(message, entry)
