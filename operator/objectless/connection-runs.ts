@@ -189,6 +189,7 @@ export class ConnectionRuns {
       this.#isLoaded = true;
       this.#listener.onLoaded();
     }
+    await shelf.removeAbandoned();
     if (!this.#isUsed()) return;
     const { revision, hasRecords, hasReleased, asked, owed } = await store.look();
     if (revision !== shelf.revision) await shelf.agree();

@@ -35,6 +35,8 @@ export class LiveShelf {
   readonly #options: LiveShelfOptions;
   readonly #runs = new Map<string, ObjectlessRun>();
   readonly #pending: Pending[] = [];
+  /** The UIDs of abandoned runs whose deletion Redis has not confirmed, by name. */
+  readonly #abandoned = new Map<string, string>();
   /** Undefined while the connection is not open. */
   store: ObjectlessStore | undefined;
   /** Undefined until the runs were read. */
@@ -66,11 +68,21 @@ export class LiveShelf {
     await this.change('', () => undefined);
   }
 
-  /** Gives up all runs in memory, whether or not Redis can be told. */
+  /** Gives up all runs in memory, whether or not Redis can be told now. */
   async abandon(): Promise<void> {
     const names = [...this.#runs.keys()];
-    await Promise.allSettled(names.map((name) => this.change(name, () => ({ is: 'Remove', name }))));
+    for (const [name, { metadata }] of this.#runs) this.#abandoned.set(name, metadata.uid);
+    await this.removeAbandoned().catch(() => undefined);
     for (const name of names) this.#install(name, undefined);
+  }
+
+  /** Deletes the abandoned runs that Redis may still have. A store with a live run would never expire. */
+  async removeAbandoned(): Promise<void> {
+    const remove = async ([name, uid]: readonly [string, string]): Promise<void> => {
+      await this.change(name, (run) => ((run?.metadata.uid ?? uid) === uid ? { is: 'Remove', name } : undefined));
+      this.#abandoned.delete(name);
+    };
+    await Promise.all([...this.#abandoned].map(remove));
   }
 
   async #writeAll(): Promise<void> {

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { afterEach, expect, test } from 'vitest';
 import { objectlessAnnotation } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
@@ -5,6 +6,7 @@ import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-s
 import { noObjectlessData } from '#io/objectless/memory/objectless-data.ts';
 import { processTimers } from '#io/process-timers.ts';
 import { Allowance } from '#operator/objectless/allowance.ts';
+import { LiveShelf } from '#operator/objectless/live-shelf.ts';
 import type { ObjectlessOptions } from '#operator/objectless/objectless-options.ts';
 import { ObjectlessRuns } from '#operator/objectless/objectless-runs.ts';
 import { newObjectlessUid, tagOf } from '#operator/objectless/objectless-uid.ts';
@@ -86,6 +88,21 @@ test('a change of a run outlives an older backup of the store', async () => {
     store.data = data;
     await expect.poll(async () => (await store.read('a'))?.spec).toMatchObject({ task: 'a', cancel: true });
   }
+});
+
+test('runs that are abandoned while the connection is closed leave the store when it is open again', async () => {
+  const store = new MemoryObjectlessStore();
+  await add(await operate(store), 'a');
+  const shelf = new LiveShelf({ nowMs: () => 0, newRevision: randomUUID, isLeading: () => true, onChange: () => 0 });
+  shelf.store = store;
+  await shelf.agree();
+  opened.pop()?.close();
+  shelf.store = undefined;
+  await shelf.abandon();
+  expect([shelf.runs.size, (await store.uids()).length]).toEqual([0, 1]);
+  shelf.store = store;
+  await shelf.removeAbandoned();
+  expect(await store.uids()).toEqual([]);
 });
 
 test('sweeps leave the runs that are kept, and those whose store cannot be read', async () => {
