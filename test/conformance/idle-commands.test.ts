@@ -1,4 +1,5 @@
-import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import type { Redis } from 'ioredis';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { queueKeys } from '#core/celery/queue-key.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
@@ -7,7 +8,22 @@ import { redisOfFile } from '../support/redis-of-file.ts';
 /** What idle workers and the operator send to Redis must not grow with the number of queues or pods. */
 
 const redis = redisOfFile();
-beforeEach(() => redis.client().flushall());
+/** The clients of the current test. Their handshakes must be over before commands are counted. */
+let clients: Redis[] = [];
+
+function open(): Redis {
+  const client = redis.client();
+  clients.push(client);
+  return client;
+}
+
+beforeEach(async () => {
+  clients = [];
+  // Bindings are read again after some time, which would add commands on a slow machine.
+  vi.useFakeTimers({ toFake: ['performance'] });
+  await open().flushall();
+});
+afterEach(() => vi.useRealTimers());
 
 const queues = Array.from({ length: 20 }, (_, index) => `q${index}`);
 const podUids = ['a', 'b', 'c', 'd', 'e'];
@@ -15,18 +31,19 @@ const bookOf = (podUid: string): string => `cluster:ml:pool:${podUid}.1`;
 
 /** The commands of an action, those inside scripts too. It runs twice, so that loading a script does not count. */
 async function commandsOf(action: () => Promise<unknown>): Promise<number> {
-  const client = redis.client();
+  const client = open();
   const total = async () => Number(/total_commands_processed:(\d+)/.exec(await client.info('stats'))?.[1]);
   await action();
+  await Promise.all(clients.map((each) => each.ping()));
   const before = await total();
   await action();
   return (await total()) - before - 1;
 }
 
 async function operatorBroker() {
-  const client = redis.client();
+  const client = open();
   for (const podUid of podUids) await client.hset('p:arp:books', bookOf(podUid), '{}');
-  const broker = operatorBrokerOnRedis({ client, db: 0, prefix: 'p:', openSubscriber: () => redis.client() });
+  const broker = operatorBrokerOnRedis({ client, db: 0, prefix: 'p:', openSubscriber: open });
   await broker.readDepths({ queues, podUids });
   return broker;
 }
@@ -41,15 +58,15 @@ test.each([...queueKeys('q7'), 'arp:lines:q7$texts', 'unacked', `unacked:${bookO
   'between two readings it notices a message in %j',
   async (key) => {
     const broker = await operatorBroker();
-    await redis.client().lpush(`p:${key}`, 'message');
+    await open().lpush(`p:${key}`, 'message');
     expect(await broker.hasMessages?.(queues)).toBe(true);
   },
 );
 
 test('an idle worker asks neither each list nor each schedule, and still finds any message', async () => {
-  const [client, results] = [redis.client(), { db: 0, prefix: '', expiresSeconds: 60 }];
+  const [client, results] = [open(), { db: 0, prefix: '', expiresSeconds: 60 }];
   const own = queues.slice(0, 4);
-  const options = { client, openBlocking: () => redis.client(), db: 0, prefix: '', queues: own, podUid: 'a', results };
+  const options = { client, openBlocking: open, db: 0, prefix: '', queues: own, podUid: 'a', results };
   const consumer = await openRedisConsumer(options);
   onTestFinished(() => consumer.close());
   expect(await commandsOf(() => consumer.schedule.release(own))).toBe(2);
