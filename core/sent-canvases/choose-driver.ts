@@ -54,7 +54,7 @@ export function chooseDriver(canvas: Canvas, { bytes, settings, nowMs, routeOf }
   const isTooLate = ({ etaMs = nowMs, countdownMs = etaMs - nowMs }: TaskElement): boolean =>
     countdownMs > MAX_DELAY_MS;
   if (!routes.every((route) => route !== undefined) || tasks.some(isTooLate)) return engine;
-  if (needsResultCopies(canvas, stages, routes)) return engine;
+  if (needsResultCopies(canvas, stages, routes) || needsErrbackCarriers(stages, routes)) return engine;
   return { driver: 'Workers', stages, queues: new Map(tasks.map((task, at) => [task, routes[at]?.queue ?? ''])) };
 }
 
@@ -63,6 +63,15 @@ function needsResultCopies({ sent }: Canvas, stages: readonly Stage[], routes: r
   const own = routes.filter(({ hasOwnResults }) => hasOwnResults === true).length;
   const hasChord = stages.slice(0, -1).some(({ isGroup }) => isGroup);
   return own > 0 && (own < routes.length || hasChord || sent?.asCelery !== true);
+}
+
+/**
+ * A worker calls an errback of its own Celery app in place. Any other errback becomes a plain message, which lacks the
+ * exception and is not sent again if it is lost. The engine's message has neither fault.
+ */
+function needsErrbackCarriers(stages: readonly Stage[], routes: readonly DrivenRoute[]): boolean {
+  const hasErrbacks = stages.some(({ tasks }) => tasks.some(({ errbacks }) => errbacks.length > 0));
+  return hasErrbacks && routes.some(({ app }) => app === undefined || app !== routes[0]?.app);
 }
 
 /** Whether each id that the client gave can be the id of its task's message. */

@@ -8,6 +8,8 @@ import type { RoutedQueue } from '#core/routing/route-table.ts';
 export interface DrivenQueue {
   /** Its workers also store results in their app's own store, which cannot count a chord. */
   readonly hasOwnResults?: true;
+  /** Identifies the Celery app, if all its pools run the same one. */
+  readonly app?: string;
 }
 
 export interface DirectRule {

@@ -1,8 +1,10 @@
 // Finds the queues whose workers may continue canvases by themselves.
+import { defined } from '#core/base/defined.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { DrivenQueue } from '#core/sent-canvases/direct-rule.ts';
 import { queuesWithOwnResults } from '../observed/own-results.ts';
+import { appOf } from '../observed/pool-apps.ts';
 import { isLive } from '../observed/routed-queue.ts';
 
 /** By the names of these TaskQueues. `pools` are all those of their namespace. */
@@ -18,10 +20,16 @@ export function drivenQueuesOf(
     return served.has(name) && !needEngine.has(name) && !hasEngineOptions;
   });
   return new Map(
-    driven
-      .filter(isLive)
-      .map(({ metadata: { name } }) => [name, withOwnResults.has(name) ? { hasOwnResults: true } : {}]),
+    driven.filter(isLive).map(({ metadata: { name } }) => {
+      const app = commonApp(pools.filter(({ spec }) => spec.queues.includes(name)));
+      return [name, defined({ hasOwnResults: withOwnResults.has(name) || undefined, app })];
+    }),
   );
+}
+
+function commonApp(pools: readonly WorkerPool[]): string | undefined {
+  const [first, ...others] = pools.map((pool) => (pool.spec.runtime === 'TypeScript' ? undefined : appOf(pool)));
+  return others.every((app) => app === first) ? first : undefined;
 }
 
 /**

@@ -52,6 +52,10 @@ def plan_of(steps: Steps, rule: DirectRule, can_count_chords: bool) -> Plan | No
     calls = list(calls_in(steps, with_handlers=True))
     if not all(call.options['queue'] in rule.queues and _is_plain(call) for call in calls):
         return None
+    # A worker calls only the errbacks of its own app in place. The engine delivers the others reliably.
+    apps = {rule.queues[call.options['queue']].get('app') for call in calls}
+    if any(call.errbacks for call in calls) and (len(apps) > 1 or None in apps):
+        return None
     # A hook that makes up the id would make up another one in the worker.
     if any(call.options.get('task_id') != call.original.options['task_id'] for call in indexes):
         return None

@@ -29,7 +29,7 @@ const rule: DirectRule = {
   prefix: '',
   indexPrefix: 'arp:test:',
   uidTag: '0123abcd',
-  queues: { celery: {}, big: {} },
+  queues: { celery: { app: 'one' }, big: { app: 'another' } },
 };
 
 function decoded(text: string): TaskMessage {
@@ -45,7 +45,7 @@ function operatorsStepsOf(text: string, uid: string): RecordMeta['steps'] | unde
   if (judged.verdict !== 'Run') throw new Error(`the operator refuses ${message.argsText}`);
   const { canvas } = judged;
   const facts = { bytes: message.argsText.length, settings: {}, nowMs };
-  const driver = chooseDriver(canvas, { ...facts, routeOf: ({ queue = '' }) => ({ queue }) });
+  const driver = chooseDriver(canvas, { ...facts, routeOf: ({ queue = '' }) => ({ ...rule.queues[queue], queue }) });
   if (driver.driver === 'Engine') return undefined;
   const sender = { readsResult: false, servesHighestFirst: false, newId: () => 'new', origin: 'test' };
   return nativeRunOf({ ...driver, ...sender, canvas, uid, nowMs }).steps;

@@ -22,7 +22,7 @@ const rule: DirectRule = {
   prefix: '',
   indexPrefix: 'arp:test:',
   uidTag: '0123abcd',
-  queues: { celery: {} },
+  queues: { celery: { app: 'driven' } },
 };
 
 const redis = redisOfFile();

@@ -26,7 +26,7 @@ const withOptions = (task: string, options: object) => sig(task, [], { options }
 const context = { nowMs: 0, newId: () => 'new', origin: 'test', arityOf: () => undefined };
 
 function driverOf(canvas: object, options: { kwargs?: object; route?: DrivenRoute | null }) {
-  const { kwargs = {}, route = { queue: 'q' } } = options;
+  const { kwargs = {}, route = { queue: 'q', app: 'shop' } } = options;
   const reading = readCanvas(runMessage(canvas, { kwargsText: stringifyJson(kwargs) }), canvasFacts);
   if (reading.is !== 'Workflow') throw new Error(JSON.stringify(reading));
   const { small, wanted } = reading;
@@ -59,6 +59,18 @@ test.each<{ is: string; canvas: object; driver?: string; kwargs?: object; route?
     driver: 'Workers',
   },
   { is: 'a chord of such an app', canvas: chord([a, b], c), kwargs: asCelery, route: own },
+  {
+    is: 'an errback that the worker of its app calls',
+    canvas: chain([a, b], { link_error: c }),
+    kwargs: asCelery,
+    driver: 'Workers',
+  },
+  {
+    is: 'an errback that a worker of another app would send',
+    canvas: chain([a, b], { link_error: c }),
+    kwargs: asCelery,
+    route: { queue: 'q' },
+  },
   { is: 'a chain within a group', canvas: group([chain([a, b]), c]) },
   { is: 'a group after a group', canvas: chain([group([a, b]), group([a, b])]) },
   { is: 'an empty header', canvas: chord([], c) },
