@@ -83,7 +83,8 @@ async function measure(bench: Bench, client: ChainClient, hasPool: boolean): Pro
   const runs = sized(options, usual);
   const due = runs - Math.floor(runs / 10);
   const taken = await takenSeconds(bench, runs, (at) => (at % 10 === 9 ? samples.tomorrow : samples.now));
-  // The queue's status does not count the runs that wait for capacity in the engine.
+  // The queue's status does not count the runs that wait for capacity in the engine. It also counts a worker-driven run with
+  // a countdown, until a worker moves its message to the schedule.
   await untilDue(hasPool ? due : 1);
   const after = await atRest(bench);
   const quick: number[] = [];
