@@ -33,6 +33,14 @@ while not shown or not shown[-1]["ready"]:
     time.sleep(0.2)
 print(json.dumps({"name": arpeggio_celery.workflow_name(result), "shown": shown}))`;
 
+/** After a change of a pool, the rule for direct sending lacks its queue until the operator has seen its new status. */
+const AWAIT_DIRECT_RULE = `
+import json, os, redis, time
+client, deadline = redis.Redis.from_url(os.environ["CELERY_BROKER_URL"]), time.monotonic() + 120
+while "celery" not in json.loads(client.hget("arp:traffic:direct:workflows", "rule") or "{}").get("queues", {}):
+    assert time.monotonic() < deadline, "the operator has stored no rule for sending to the queue celery directly"
+    time.sleep(0.2)`;
+
 const SEND_SMALL_RUNS = `
 import arpeggio_celery, json, web
 from celery import chord
@@ -171,6 +179,9 @@ export function testCeleryAppWithoutOperator(lab: EffectsLab): void {
   }) => {
     await keepWorkers(1);
     await expect.poll(() => lab.queueStatus('default'), patiently).toMatchObject({ workers: 1 });
+    const generations = 'jsonpath={.metadata.generation} {.status.observedGeneration}';
+    await expect.poll(() => lab.kubectl('get', 'workerpool', 'cpu', '-o', generations), patiently).toMatch(/^(\d+) \1$/);
+    await pythonIn(lab, AWAIT_DIRECT_RULE);
     const replicas = await operator('get', OPERATOR, '-o', 'jsonpath={.spec.replicas}');
     let results: Record<string, number>;
     await scaleOperator('0');

@@ -68,6 +68,33 @@ describe.each([
     return JSON.parse(await runPython({ ...servers(), env }, `${start}\n${source}`)) as unknown;
   }
 
+  // It comes first, because a new operator would also store the results of runs that other tests have left unfinished.
+  test.runIf(isWorkerDriven)(
+    'canvases finish while no operator runs, and its audit leaves the results of Celery',
+    async () => {
+      const client = redis.client({ db });
+      const results = async (): Promise<readonly string[]> => client.keys('celery-task-meta-*');
+      await operator.stop();
+      const before = new Set(await results());
+      let shown: unknown;
+      try {
+        shown = await python(`
+kept = (echo.s(1) | echo.s() | echo.s())()
+joined = chord([echo.s(1), echo.s(2)], echo.s())()
+unkept = chain(echo.s(3).set(ignore_result=True), echo.s().set(ignore_result=True))()
+ids = [kept.id, kept.parent.id, kept.parent.parent.id, joined.id, *(each.id for each in joined.parent.results)]
+show([[each.get(timeout=100) for each in (kept, joined, unkept)], ids])`);
+      } finally {
+        operator = await startTestOperator(cluster.chart);
+      }
+      const [values, ids] = shown as [unknown, string[]];
+      expect(values).toEqual([1, [1, 2], 3]);
+      const added = async (): Promise<readonly string[]> =>
+        (await results()).filter((key) => !before.has(key)).toSorted();
+      await expect.poll(added, { timeout: 90_000 }).toEqual(ids.map((id) => `celery-task-meta-${id}`).toSorted());
+    },
+  );
+
   test("the caller gets Celery's results, with Celery's shapes", async () => {
     const shown = await python(`
 tree = (invert.s(2) | group(invert.s(), echo.s()) | echo.s())()
@@ -106,7 +133,8 @@ failed = chain([chord([invert.s(0), invert.s(1)], echo.s().on_error(told.s('fail
 ignored = (skip.s() | echo.s()).on_error(told.s('ignored'))()
 revoked = (held.s('revoked') | echo.s())()
 notes.blpop('revoked:began', 100)
-revoked.revoke()
+# Without the worker's reply, the next step could overtake the revoke.
+assert app.control.revoke(revoked.id, reply=True, limit=1, timeout=100)
 notes.set('revoked:open', 1)
 states = [ended(failed), ended(ignored)[1], ended(revoked)[1]]
 show([*states, notes.blpop('failed', 100)[1].decode() == failed.parent.id, notes.llen('ignored')])`);
@@ -292,32 +320,6 @@ show([[[each.get(timeout=100), arpeggio_celery.workflow_name(each)] for each in 
         Array.from({ length: 3 }, () => [[1, 1], null]),
         [expect.stringContaining('no TaskQueue takes canvases from the queue nobody')],
       ]);
-    },
-  );
-
-  test.runIf(isWorkerDriven)(
-    'canvases finish while no operator runs, and its audit leaves the results of Celery',
-    async () => {
-      const client = redis.client({ db });
-      const results = async (): Promise<readonly string[]> => client.keys('celery-task-meta-*');
-      await operator.stop();
-      const before = new Set(await results());
-      let shown: unknown;
-      try {
-        shown = await python(`
-kept = (echo.s(1) | echo.s() | echo.s())()
-joined = chord([echo.s(1), echo.s(2)], echo.s())()
-unkept = chain(echo.s(3).set(ignore_result=True), echo.s().set(ignore_result=True))()
-ids = [kept.id, kept.parent.id, kept.parent.parent.id, joined.id, *(each.id for each in joined.parent.results)]
-show([[each.get(timeout=100) for each in (kept, joined, unkept)], ids])`);
-      } finally {
-        operator = await startTestOperator(cluster.chart);
-      }
-      const [values, ids] = shown as [unknown, string[]];
-      expect(values).toEqual([1, [1, 2], 3]);
-      const added = async (): Promise<readonly string[]> =>
-        (await results()).filter((key) => !before.has(key)).toSorted();
-      await expect.poll(added, { timeout: 90_000 }).toEqual(ids.map((id) => `celery-task-meta-${id}`).toSorted());
     },
   );
 });

@@ -119,11 +119,15 @@ describe.each([
       patiently.timeout,
       async () => (await client.keys('*arp:traffic:direct:*')).length > 0,
     );
+    const keys = new BrokerKeys(broker === 'Redis' ? '' : booksPrefixOf(servers()));
+    await until('the rules of the queues are stored', patiently.timeout, async () =>
+      (await client.hmget(keys.traffic, 'keyed', 'bulk', 'by-workers', 'by-engine')).every((rule) => rule !== null),
+    );
     // On Redis the canvases wait in their queues. On RabbitMQ they have begun, and the keyed tasks are parked.
     if (broker === 'Redis') await operator.stop();
     expected = await python('send_every_kind()');
     if (broker === 'RabbitMQ') {
-      const texts = `${new BrokerKeys(booksPrefixOf(servers())).lines('keyed')}texts`;
+      const texts = `${keys.lines('keyed')}texts`;
       await until('the keyed tasks are parked', patiently.timeout, async () => (await client.hlen(texts)) === 4);
       await operator.stop();
     }
@@ -207,7 +211,7 @@ describe.each([
         .toEqual([expect.stringContaining('Raise maxmemory'), expect.stringContaining('Raise maxmemory')]);
       await expect.poll(poolMessage, patiently).toContain('reserve is used up');
       // The time limits of the Python task pass.
-      await new Promise((resolve) => setTimeout(resolve, 2_500));
+      await new Promise((resolve) => setTimeout(resolve, 4_500));
       expect(await valuesOf(50_000)).toEqual([undefined, undefined]);
       const held = await Promise.all(
         (await client.keys('unacked*')).filter((key) => !key.includes('index')).map((key) => client.hvals(key)),

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { controlExchange, encodeControlRequest, revokeRequest } from '#core/celery/control-message.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
+import { decodeTaskId } from '#core/base/task-id.ts';
 import { ignoredResultsHeader } from '#core/sent-canvases/step-claim.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp-transport.ts';
@@ -201,7 +202,9 @@ describe.concurrent('a worker-driven run', () => {
     );
     await expect.poll(() => site.hasEndedSmall(id)).toBe(true);
     const run = (await statusOf(id))?.run ?? '';
-    const encoded = await site.client.keys(`celery-task-meta-${run.slice(0, 8)}-${run.slice(8)}-*`);
+    const keys = await site.client.keys(`celery-task-meta-${run.slice(0, 8)}-${run.slice(8)}-*`);
+    // A worker also stores a short-lived note about a task that takes more than a second.
+    const encoded = keys.filter((key) => decodeTaskId(key.slice(-36))?.kind !== 'Record');
     const kept = await Promise.all([...ids, id].map(async (each) => (await site.resultOf(each)).status));
     expect([encoded, kept]).toEqual([[], [undefined, 'SUCCESS', 'SUCCESS', undefined]]);
   });
@@ -344,7 +347,7 @@ test('canvases beyond the capacity of the engine wait in Redis, and block none o
     Array.from({ length: 1_150 }, () => site.send(call('gate', 'open', { queue: 'stuck' }))),
   );
   await expect.poll(() => site.client.llen('patient')).toBe(0);
-  expect(await site.kindOf(ids.at(-1) ?? '')).toBe('small');
+  await expect.poll(() => site.kindOf(ids.at(-1) ?? '')).toBe('small');
   const other = await site.send(call('gate', 'open', { queue: 'served' }));
   await expect.poll(() => site.client.rpoplpush('served', 'default')).not.toBeNull();
   await site.untilEnd(other, 'SUCCESS');

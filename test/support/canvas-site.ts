@@ -5,6 +5,7 @@ import { stringifyJson } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { WorkerPool } from '#core/resources/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
+import type { DirectRule } from '#core/sent-canvases/direct-rule.ts';
 import { slotBytes, slotStateAt, type SlotState } from '#core/workflow/state/slots.ts';
 import { redisHistoryStore } from '#io/history/redis/redis-history.ts';
 import { RedisObjectlessStore } from '#io/objectless/redis/redis-objectless-store.ts';
@@ -70,8 +71,15 @@ export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, 
     const { metadata, status } = (await api.call('PATCH', ...patch, 'application/merge-patch+json')).body as WorkerPool;
     return status?.continuesCanvases === true && status.observedGeneration === metadata.generation;
   };
+  /** The operator may see a pool's status later than the test does. Its rules for direct sending show what it has seen. */
+  const hasRuleFor = async (queue: string): Promise<boolean> => {
+    const rules = await Promise.all((await client.keys('*arp:traffic:direct:*')).map((key) => client.hget(key, 'rule')));
+    return rules.some((text) => text !== null && queue in (JSON.parse(text) as DirectRule).queues);
+  };
+  /** Each of these pools serves a queue of its own name. */
   const letWorkersDrive = async (...pools: string[]): Promise<void> => {
     for (const pool of pools) await until(`workers of ${pool} drive canvases`, 90_000, () => isDriven(pool));
+    for (const pool of pools) await until(`clients may send to ${pool} directly`, 90_000, () => hasRuleFor(pool));
   };
   const workflows = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workflows`;
   return {

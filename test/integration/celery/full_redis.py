@@ -36,7 +36,7 @@ def refuse():
     raise ValueError('out of stock')
 
 
-@app.task(name='text', bind=True, soft_time_limit=1, time_limit=2)
+@app.task(name='text', bind=True, soft_time_limit=3, time_limit=4)
 def text(self, size):
     note_run(self)
     return 'x' * size
