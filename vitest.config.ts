@@ -37,6 +37,8 @@ const withPrograms = {
   ...inOneProcess,
   setupFiles: [...setupFiles, 'test/support/between-files.ts'],
   env: { PYTHONPATH: pythonStart },
+  // Whenever a test waits, V8 would collect the whole heap to give memory back.
+  execArgv: ['--no-memory-reducer'],
 };
 
 /** The suites of `--rest` have micromamba, so their result need not depend on the machine's Python. */
