@@ -180,7 +180,9 @@ export function testCeleryAppWithoutOperator(lab: EffectsLab): void {
     await keepWorkers(1);
     await expect.poll(() => lab.queueStatus('default'), patiently).toMatchObject({ workers: 1 });
     const generations = 'jsonpath={.metadata.generation} {.status.observedGeneration}';
-    await expect.poll(() => lab.kubectl('get', 'workerpool', 'cpu', '-o', generations), patiently).toMatch(/^(\d+) \1$/);
+    await expect
+      .poll(() => lab.kubectl('get', 'workerpool', 'cpu', '-o', generations), patiently)
+      .toMatch(/^(\d+) \1$/);
     await pythonIn(lab, AWAIT_DIRECT_RULE);
     const replicas = await operator('get', OPERATOR, '-o', 'jsonpath={.spec.replicas}');
     let results: Record<string, number>;

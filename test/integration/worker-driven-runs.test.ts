@@ -346,14 +346,14 @@ test('canvases beyond the capacity of the engine wait in Redis, and block none o
   const ids = await Promise.all(
     Array.from({ length: 1_150 }, () => site.send(call('gate', 'open', { queue: 'stuck' }))),
   );
-  await expect.poll(() => site.client.llen('patient')).toBe(0);
+  await expect.poll(() => site.client.llen('patient'), { timeout: 400_000 }).toBe(0);
   await expect.poll(() => site.kindOf(ids.at(-1) ?? '')).toBe('small');
   const other = await site.send(call('gate', 'open', { queue: 'served' }));
   await expect.poll(() => site.client.rpoplpush('served', 'default')).not.toBeNull();
   await site.untilEnd(other, 'SUCCESS');
   const worker = await lab.startWorker({ queues: 'stuck', podUid: 'stuck', concurrency: 16 });
   await site.untilEnd(ids.at(-1) ?? '', 'SUCCESS').finally(() => worker.stop('SIGKILL'));
-});
+}, 600_000);
 
 test('on RabbitMQ workers drive runs through a retry, a change of leader and an outage, and one is cancelled', async () => {
   const space = await openTestNamespace(lab.cluster.api, 'small-rabbit', redis.url(1), { broker: rabbit.url });

@@ -112,10 +112,11 @@ describe.concurrent('a worker-driven run', () => {
     lab.open('shown');
     expect(await watched).toMatchObject({ code: 0 });
     for (const id of ids) await expect.poll(async () => (await runOf(id)).status?.state).toBe('Succeeded');
+    await expect.poll(() => site.hasEndedSmall(small)).toBe(true);
     await untilRecorded(3);
     const pastOf = async (id: string) => [...(await tasksOf(id)), await read(`pastworkflows/${nameOf(id)}`)];
     const past = await pastOf(small);
-    expect([await site.hasEndedSmall(small), JSON.stringify(past).includes('sesame')]).toEqual([true, false]);
+    expect(JSON.stringify(past)).not.toContain('sesame');
     expect(alike(past)).toEqual(alike(await pastOf(usual)));
     expect(await arpeggio('promote', small)).toMatchObject({ code: 0 });
     expect(await lab.untilState(nameOf(small), 'Succeeded')).toMatchObject({ result: 'open', done: 3 });
@@ -169,8 +170,10 @@ describe.concurrent('a worker-driven run', () => {
     const id = await sendSmall(chain(call('gate', 'open'), call('gate', 'open', { queue: 'crowded' })));
     await expect.poll(() => site.client.llen('crowded')).toBe(1);
     // A list shows any 500 results, and the runs that follow store their progress.
-    const results = await list<{ metadata: { name: string } }>('taskresults', `workflow=${nameOf(id)}`);
-    expect(results).toMatchObject([{ state: 'SUCCESS' }]);
+    const listResults = () => list<{ metadata: { name: string } }>('taskresults', `workflow=${nameOf(id)}`);
+    // A worker sends the next step before it stores its result.
+    await expect.poll(listResults).toMatchObject([{ state: 'SUCCESS' }]);
+    const results = await listResults();
     await Promise.all(Array.from({ length: 1_010 }, () => site.send(call('gate', 'open', { queue: 'crowded' }))));
     await expect.poll(() => read('backlogs/crowded'), { interval: 500 }).toMatchObject({ waiting: 1_011 });
     const queued = await list('queuedtasks', 'queue=crowded');

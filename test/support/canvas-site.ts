@@ -73,7 +73,9 @@ export async function siteIn({ cluster: { api } }: Pick<LabOnRedis, 'cluster'>, 
   };
   /** The operator may see a pool's status later than the test does. Its rules for direct sending show what it has seen. */
   const hasRuleFor = async (queue: string): Promise<boolean> => {
-    const rules = await Promise.all((await client.keys('*arp:traffic:direct:*')).map((key) => client.hget(key, 'rule')));
+    const rules = await Promise.all(
+      (await client.keys('*arp:traffic:direct:*')).map((key) => client.hget(key, 'rule')),
+    );
     return rules.some((text) => text !== null && queue in (JSON.parse(text) as DirectRule).queues);
   };
   /** Each of these pools serves a queue of its own name. */
