@@ -3,7 +3,7 @@ const rule = (name, from, to, comment) => ({ name, severity: 'error', comment, f
 
 /** The folders of a large part, from the ground up. The files beside them stand on all of them. */
 const rooms = {
-  'core/workflow': ['state', 'evaluate', 'values', 'decide', 'publish', 'recovery', 'status', 'small', 'retention'],
+  'core/workflow': ['state', 'evaluate', 'values', 'decide', 'publish', 'recovery', 'status', 'retention'],
   'operator/runs': ['memory', 'ports', 'window', 'recovery', 'cache', 'run', 'stopping', 'driver', 'missing-messages'],
 };
 

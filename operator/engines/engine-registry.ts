@@ -90,7 +90,7 @@ export class EngineRegistry {
   }
 
   cacheOf(ref: ConnectionRef): RunsCache | undefined {
-    return this.#entryOf(ref)?.engine.cache;
+    return this.#entryOf(ref)?.engine.ports.cache;
   }
 
   engines(): readonly RunEngine[] {

@@ -59,7 +59,6 @@ export interface Adoption {
  * effect twice, and a sweep finds what was missed.
  */
 export class RunEngine {
-  readonly cache: RunPorts['cache'];
   readonly ports: RunPorts;
   readonly #shards: Shards;
   readonly #byRun48 = new Map<string, RunDriver>();
@@ -83,7 +82,7 @@ export class RunEngine {
 
   constructor(plainPorts: RunPorts) {
     const ports = translatingPorts(plainPorts, this.#givenIds);
-    [this.ports, this.cache] = [ports, ports.cache];
+    this.ports = ports;
     this.#revokes = new ClientRevokes(ports, () =>
       [...this.#byUid.values()].filter(({ stopped }) => stopped === undefined),
     );
@@ -106,10 +105,6 @@ export class RunEngine {
       storeClock: this.#storeClock,
     });
     this.#listening.onSwept(() => this.#revokes.pursueSoon());
-  }
-
-  get isClosed(): boolean {
-    return this.#isClosed;
   }
 
   /** The id by which the engine knows the task that has this id on the wire. */

@@ -141,22 +141,6 @@ export class MemoryRunStore implements RunStore {
     return this.#runs.has(uid);
   }
 
-  /** The UID of the live or ended run that has these 48 bits. */
-  ownerOf(run48: string): string | undefined {
-    return this.#registry.get(run48) ?? this.#ended.get(run48);
-  }
-
-  /** Keeps other runs from getting the 48 bits of a run that is stored elsewhere. */
-  reserve({ uid, run48 }: RunKey): void {
-    this.#ended.set(run48, uid);
-  }
-
-  /** Stores a run that has ended without having been here. */
-  keepEnded({ uid, run48 }: RunKey, run: StoredRun): void {
-    this.#runs.set(uid, { ...run, run48 });
-    this.#ended.set(run48, uid);
-  }
-
   /** Forgets a run, like a Redis that lost its keys. The run stays in the registry. */
   lose(uid: string): void {
     this.#runs.delete(uid);

@@ -9,13 +9,14 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
+import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { outlined, plannedWorkflow } from '../workflow/workflow-plan.ts';
 import { emptyStatus } from '../workflow/workflow-report.ts';
 import { isLive, settingsOf } from '../workflow/workflow-settings.ts';
 import type { CanvasPorts, CanvasPortsRegistry } from './canvas-ports.ts';
-import { ignoresResult, resultExpiryOf, sentCanvasOf, workflowNameOf, type SentCanvas } from './canvas-workflow.ts';
+import { ignoresResult, resultExpiryOf, sentCanvasOf, type SentCanvas } from './canvas-workflow.ts';
 import { endIdsOfWorkflow } from './end-given-ids.ts';
 import type { RevokedCanvases } from './revoked-canvases.ts';
 

@@ -24,8 +24,6 @@ const annotations = {
 /** The annotations of an object may have 256 KiB together. Tasks get longer stamps all the same. */
 const longestStamps = 16 * 1024;
 
-export { workflowNameOf };
-
 /** A canvas that a Celery client sent, as its Workflow says. */
 export interface SentCanvas {
   readonly taskId: string;

@@ -2,10 +2,10 @@ import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { MOST_CANVASES, type CanvasBroker, type FoundMessage, type HandedOut } from '#io/brokers/canvas-broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { keyOf } from '#io/kube/object.ts';
+import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { isRunning } from '../../objectless/object-places.ts';
 import { wireNameOf } from '../../observed/routed-queue.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
-import { workflowNameOf } from './canvas-workflow.ts';
 import { LentPlaces } from './lent-places.ts';
 import { sendingRunsOf } from './sending-runs.ts';
 

@@ -81,7 +81,7 @@ export async function dropRun(run: LiveRun): Promise<void> {
  * True when the root is a task that ended with its first attempt. Then the worker has already stored the outcome under
  * the root's id.
  */
-export function isOwnResult(run: EndedRun): boolean {
+function isOwnResult(run: LiveRun): boolean {
   const { plan, state } = run.view;
   const slot = readSlot(state.slots, 0);
   if (plan.steps[0]?.kind !== 'Task' || run.identity.round > 0 || slot.attempt > 0 || slot.given) return false;

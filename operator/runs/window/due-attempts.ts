@@ -124,7 +124,7 @@ function addUnnamed(
   if (taken > 0) list.add(route.queue, priorityOf(step, route), taken);
 }
 
-export function priorityOf({ priority }: TaskStep, route: Route): number {
+function priorityOf({ priority }: TaskStep, route: Route): number {
   return priority ?? route.usualPriority ?? usualPriority;
 }
 

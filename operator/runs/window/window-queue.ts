@@ -188,7 +188,7 @@ export class WindowQueue {
 
   /**
    * When no more messages may be parked, each run still has a usual window of its own, while workers lack tasks that can
-   * begin. The small runs are many in one, so they have more.
+   * begin.
    */
   #dealLines(open: readonly TeamTurns[], lines: LinesFacts, now: Now): readonly Bid[] {
     const [dealt, facts]: [Bid[], WindowFacts] = [[], this.#facts(now)];

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { statusOf } from '#core/celery/result-meta.ts';
 import type { Workflow } from '#core/resources/workflow.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
+import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { CanvasResultController, type CanvasResultDeps } from '../../../operator/controllers/canvas/canvas-result.ts';
-import { workflowNameOf } from '../../../operator/controllers/canvas/canvas-workflow.ts';
 
 const id = 'of-the-client';
 const key = `team/${workflowNameOf(id)}`;
