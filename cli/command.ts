@@ -44,7 +44,6 @@ export interface RunCommand {
   readonly concurrency: number | undefined;
   readonly output: Output;
   readonly isQuiet: boolean;
-  readonly mayColour: boolean;
   readonly timeoutMs: number | undefined;
 }
 
@@ -57,7 +56,6 @@ export interface CheckCommand {
   readonly python?: string;
   readonly graph: GraphStyle;
   readonly output: 'text' | 'json';
-  readonly mayColour: boolean;
 }
 
 export interface FromCeleryCommand {
@@ -165,7 +163,6 @@ function runCommand(argv: readonly string[]): Command {
     concurrency: wholeNumber('--concurrency', values.concurrency),
     output: oneOf('--output', values.output, outputs) ?? 'json',
     isQuiet: values.quiet === true,
-    mayColour: values['no-color'] !== true,
     timeoutMs: durationMs('--timeout', values.timeout),
   };
 }
@@ -181,7 +178,6 @@ function checkCommand(argv: readonly string[]): Command {
     ...defined({ app: values.app, python: values.python }),
     graph: oneOf('--graph', values.graph, graphs) ?? 'text',
     output: oneOf('--output', values.output, ['text', 'json'] as const) ?? 'text',
-    mayColour: values['no-color'] !== true,
   };
 }
 

@@ -8,7 +8,6 @@ export interface ShownState extends CacheFields {
   readonly attempt?: number;
   /** Of a map, or as the task itself says: `12/100`. */
   readonly progress?: string;
-  readonly taskId?: string;
   readonly message?: string;
 }
 

@@ -12,15 +12,6 @@ export interface RawNumber {
   readonly rawJSON: string;
 }
 
-export type JsonValue =
-  | null
-  | boolean
-  | number
-  | string
-  | RawNumber
-  | readonly JsonValue[]
-  | { readonly [key: string]: JsonValue | undefined };
-
 type Reviver = (this: unknown, key: string, value: unknown, context: { readonly source?: string }) => unknown;
 
 /** ECMAScript's "JSON.parse source text access", in Node since 22; TypeScript's library does not name it yet. */

@@ -65,8 +65,6 @@ export const limits = {
   argumentBytes: 256 * 1024 * 1024,
   /** Size of a value in the value store. */
   largeValueBytes: 256 * 1024 * 1024,
-  /** Unused: no code reads this limit. */
-  inlineResultBytes: 4 * 1024,
   /** A final result up to this size appears in status. */
   shownResultBytes: 4 * 1024,
   /** Length of an error message as status shows it. */

@@ -179,11 +179,6 @@ export function signPattern(mark?: string): string {
   return `"arpeggio\\.dev/mark": ?${stringifyJson(mark).replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}, ?`;
 }
 
-/** The references in arguments of a message. In a JSON string the quotes would be escaped, so none is found there. */
-export function markedReferences(text: JsonText, mark: string): readonly FoundReference[] {
-  return found(text, signPattern(mark));
-}
-
 /** The references in a text that a run keeps. */
 export function keptReferences(text: JsonText): readonly FoundReference[] {
   return hasReference(text) ? found(text, signPattern()) : [];

@@ -112,11 +112,6 @@ export function joinedItems(items: readonly JsonText[]): JsonText {
   return `[${parts.join(', ')}]` as JsonText;
 }
 
-/** Some items of a list that a run keeps, as a list. */
-export function sliceOfList(list: JsonText, { from, count }: Stretch): JsonText {
-  return joinedItems(listItems(list)?.slice(from, from + count) ?? []);
-}
-
 /** Where the values behind references are read. Both throw for what is not there. */
 export interface ListSources {
   kept(fields: readonly string[]): Promise<readonly JsonText[]>;

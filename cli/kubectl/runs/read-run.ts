@@ -5,7 +5,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, type Resource } from '#io/kube/resource.ts';
 import type { Call } from '../call.ts';
-import { findWorkflow, surroundingsOf } from '../objects.ts';
+import { surroundingsOf } from '../objects.ts';
 import type { RunFacts } from './run-view.ts';
 import { stoppingPodsOf } from './stopping-pods.ts';
 
@@ -20,11 +20,6 @@ export const dataResources = {
 
 /** More of a run than this is shown by its counts. */
 const mostTasks = 500;
-
-export async function readRun(call: Call, name: string): Promise<RunFacts> {
-  const workflow = await findWorkflow(call, name);
-  return factsOf(call, workflow);
-}
 
 /** A Workflow with its tasks and what is around it. */
 export async function factsOf(call: Call, workflow: Workflow): Promise<RunFacts> {
@@ -70,13 +65,9 @@ export async function* taskPages(
  * The first tasks of a run. Empty where the data API is not installed, does not answer, or shows the caller nothing: then status
  * tells most of it.
  */
-export async function tasksOf(
-  call: Call,
-  workflow: Workflow,
-  fields: TaskFields = {},
-): Promise<readonly WorkflowTask[]> {
+export async function tasksOf(call: Call, workflow: Workflow): Promise<readonly WorkflowTask[]> {
   try {
-    for await (const first of taskPages(call, workflow, { ...fields, order: 'FailedFirst' })) return first;
+    for await (const first of taskPages(call, workflow, { order: 'FailedFirst' })) return first;
     return [];
   } catch (error) {
     if (isKubeError(error)) return [];

@@ -22,7 +22,6 @@ export interface PythonWorkerOptions {
   readonly processes?: JobProcesses;
   /** The result that a task has had on a cluster. */
   readonly replayed?: (id: string) => string | undefined;
-  readonly onBegin?: (begin: JobBegin) => void;
   readonly onEnd?: (end: JobEnd, about: { readonly pid: number; readonly ranMs: number }) => void;
 }
 
@@ -167,7 +166,6 @@ export class PythonWorker {
     if (isRevoked) return { does: 'Revoke' };
     if (result !== undefined) return { does: 'Replay', result };
     this.#watchTime(out, begin);
-    this.#options.onBegin?.(begin);
     return { does: 'Run' };
   }
 

@@ -1,13 +1,11 @@
 import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
 import { isInFlight, readSlot, slotStateAt, ticksAt } from '#core/workflow/state/slots.ts';
-import type { StepRole } from '#core/canvas/plan.ts';
 import type { DrivenRun } from './driven-run.ts';
 
 /** One attempt that is in flight: its message was published, and its end is not known. */
 export interface Outstanding {
   readonly driver: DrivenRun;
-  readonly role: StepRole;
   readonly slot: number;
   readonly step: number;
   readonly member: number;
@@ -25,13 +23,13 @@ export function outstandingOf(driver: DrivenRun, sinceTicks = Infinity): readonl
   const found: Outstanding[] = [];
   const { identity, view } = driver.run;
   const { slots, maps } = view.state;
-  forEachTaskSlot(view.plan, maps, ({ index: step, role }, member, at) => {
+  forEachTaskSlot(view.plan, maps, ({ index: step }, member, at) => {
     if (!isInFlight(slotStateAt(slots, at)) || ticksAt(slots, at) > sinceTicks) return;
     const slot = readSlot(slots, at);
     const { attempt } = slot;
     const id = taskIdOf(identity, { step, member, attempt });
     const messageId = messageIdOf(identity, { step, member }, slot);
-    found.push({ driver, role, slot: at, step, member, attempt, id, messageId });
+    found.push({ driver, slot: at, step, member, attempt, id, messageId });
   });
   return found;
 }

@@ -38,5 +38,5 @@ function newerAttempt(driver: DrivenRun, { step, member, attempt }: Observation)
   if (!isInFlight(slot.state) || slot.attempt <= attempt) return undefined;
   const place = { step, member, attempt: slot.attempt };
   const messageId = messageIdOf(identity, place, slot);
-  return { driver, role: planned.role, slot: at, ...place, id: messageId, messageId };
+  return { driver, slot: at, ...place, id: messageId, messageId };
 }

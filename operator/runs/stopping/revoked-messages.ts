@@ -1,5 +1,4 @@
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { stepAt } from '#core/canvas/plan.ts';
 import { decodeResultMeta } from '#core/celery/result-meta.ts';
 import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
 import { readError } from '#core/workflow/state/failure.ts';
@@ -62,8 +61,7 @@ export class RevokedMessages {
     const slot = readSlot(view.state.slots, at);
     const place = { step: fields.step, member: fields.member, attempt: slot.attempt };
     if (!isInFlight(slot.state) || taskIdOf(identity, place) !== id) return undefined;
-    const { role } = stepAt(view.plan, place.step);
-    return { driver, role, slot: at, ...place, id, messageId: messageIdOf(identity, place, slot) };
+    return { driver, slot: at, ...place, id, messageId: messageIdOf(identity, place, slot) };
   }
 }
 

@@ -13,7 +13,6 @@ describe('the command line', () => {
       concurrency: 3,
       output: 'status',
       isQuiet: true,
-      mayColour: false,
       timeoutMs: 5_400_000,
     });
   });
@@ -24,7 +23,6 @@ describe('the command line', () => {
       tasks: [],
       output: 'json',
       isQuiet: false,
-      mayColour: true,
     });
   });
 
