@@ -1,3 +1,4 @@
+import { chunksOf } from '#core/base/chunks.ts';
 import { parseSpelled } from '#core/base/json-part.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Element, TaskElement } from '#core/canvas/element.ts';
@@ -44,8 +45,4 @@ function withoutId(task: TaskElement): TaskElement {
   if (task.sent?.id === undefined) return task;
   const { id: _, ...sent } = task.sent;
   return { ...task, sent };
-}
-
-function chunksOf<T>(items: readonly T[], size: number): readonly (readonly T[])[] {
-  return Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
 }

@@ -6,6 +6,7 @@ import type { Tally } from '#core/attempts/fold/tally.ts';
 import type { TaskProfile } from '#core/attempts/fold/task-profile.ts';
 import type { RingEntry, TimeStep } from '#core/attempts/fold/time-steps.ts';
 import { jsonIn } from '#core/attempts/note-batch.ts';
+import { chunksOf } from '#core/base/chunks.ts';
 import { answered } from '../brokers/redis/answered.ts';
 import { KeptCosts } from '../cost/kept-costs.ts';
 
@@ -96,8 +97,7 @@ export class KeptAttempts {
   async #readHash<Value>(key: string, needed: string, wanted?: readonly string[]): Promise<Map<string, Value>> {
     const fields = wanted ?? (await answered(this.#client.hkeys(key)));
     const values = new Map<string, Value>();
-    for (let at = 0; at < fields.length; at += fieldsAtOnce) {
-      const part = fields.slice(at, at + fieldsAtOnce);
+    for (const part of chunksOf(fields, fieldsAtOnce)) {
       for (const [place, text] of (await answered(this.#client.hmget(key, ...part))).entries()) {
         const value = text === null ? null : jsonIn(text);
         if (typeof value === 'object' && value !== null && needed in value)

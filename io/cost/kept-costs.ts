@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { jsonIn } from '#core/attempts/note-batch.ts';
+import { chunksOf } from '#core/base/chunks.ts';
 import { addPoolUse, emptyPoolUse, type PoolUse } from '#core/cost/charges.ts';
 import { isAccount, type PodAccount } from '#core/cost/pod-account.ts';
 import { unpackRunCost, type RunCost } from '#core/cost/run-cost.ts';
@@ -69,11 +70,11 @@ export class KeptCosts {
   ): Promise<Map<string, Value>> {
     const fields = wanted ?? (await answered(this.#client.hkeys(key)));
     const values = new Map<string, Value>();
-    for (let from = 0; from < fields.length; from += fieldsAtOnce) {
-      const texts = await answered(this.#client.hmget(key, ...fields.slice(from, from + fieldsAtOnce)));
+    for (const part of chunksOf(fields, fieldsAtOnce)) {
+      const texts = await answered(this.#client.hmget(key, ...part));
       texts.forEach((text, at) => {
         const value = text === null ? undefined : decode(text);
-        if (value !== undefined) values.set(fields[from + at] ?? '', value);
+        if (value !== undefined) values.set(part[at] ?? '', value);
       });
     }
     return values;

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { chunksOf } from '#core/base/chunks.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
@@ -81,8 +82,7 @@ class Ending {
   async store(metas: readonly ResultMeta[]): Promise<void> {
     const { connection, taskQueue, withOwnResults } = this.#home;
     const results = resultsOnRedis(connection);
-    for (let at = 0; at < metas.length; at += endsPerCall) {
-      const part = metas.slice(at, at + endsPerCall);
+    for (const part of chunksOf(metas, endsPerCall)) {
       // No worker had the task.
       const textOf = (meta: ResultMeta): string => encodeResultMeta({ ...meta, worker: undefined });
       await results.store(part.map((meta) => ({ id: meta.id, text: textOf(meta), isForWorkers: true })));

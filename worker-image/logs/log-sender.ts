@@ -1,3 +1,4 @@
+import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { logLimits, type KeptLog } from '#core/logs/kept-log.ts';
 import type { WorkerClock } from '../runtime/worker-clock.ts';
@@ -57,8 +58,7 @@ export class LogSender {
   async #send(): Promise<boolean> {
     const logs = [...this.#waiting.values()];
     try {
-      for (let at = 0; at < logs.length; at += logLimits.inWrite) {
-        const part = logs.slice(at, at + logLimits.inWrite);
+      for (const part of chunksOf(logs, logLimits.inWrite)) {
         if (!(await this.#ports.write(part))) throw new Error('Redis has less than a tenth of its memory left');
         for (const log of part) this.#done(log);
       }

@@ -1,3 +1,4 @@
+import { chunksOf } from '#core/base/chunks.ts';
 import { troublesOf } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
 import { taskQueuesOfApp } from '#core/from-celery/task-queues-of-app.ts';
@@ -102,8 +103,7 @@ function queueComments({
 function poolsFor(queues: readonly string[], { name, hasPoolPerQueue }: Options) {
   const size = hasPoolPerQueue ? 1 : mostQueues;
   const taken = new Set<string>();
-  return Array.from({ length: Math.ceil(queues.length / size) }, (_, at) => {
-    const names = queues.slice(at * size, (at + 1) * size);
+  return chunksOf(queues, size).map((names, at) => {
     const stem = hasPoolPerQueue
       ? `${name}-${names.join().replaceAll('.', '-')}`.slice(0, 48).replace(/-+$/, '')
       : name;

@@ -1,5 +1,6 @@
 import type { Channel } from 'amqplib';
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { leavingNodename, nodenameIn, revokeRequest } from '#core/celery/control-message.ts';
 import { eventExchange } from '#core/celery/event.ts';
@@ -67,9 +68,8 @@ export function openRabbitWorkers({ transport, client, prefix, settleMs }: Rabbi
     ask: (ids) => inquiry.ask(ids),
     askConnected: (ids) => ofConnected.ask(ids),
     revoke: async (ids, terminate = true) => {
-      const all = [...ids];
-      for (let start = 0; start < all.length; start += IDS_A_REQUEST) {
-        const request = revokeRequest(all.slice(start, start + IDS_A_REQUEST));
+      for (const part of chunksOf([...ids], IDS_A_REQUEST)) {
+        const request = revokeRequest(part);
         await questions.tell({ ...request, arguments: { ...request.arguments, terminate } });
       }
     },

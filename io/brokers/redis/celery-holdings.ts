@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { TakenMessages } from '../broker-depths.ts';
@@ -89,8 +90,8 @@ export class CeleryHoldings {
         else known.set(tag, message);
       }
     }
-    for (let at = 0; at < fresh.length; at += TAGS_A_CALL) {
-      for (const [tag, message] of await this.#lookAt(fresh.slice(at, at + TAGS_A_CALL))) known.set(tag, message);
+    for (const part of chunksOf(fresh, TAGS_A_CALL)) {
+      for (const [tag, message] of await this.#lookAt(part)) known.set(tag, message);
     }
     this.#known = known;
   }

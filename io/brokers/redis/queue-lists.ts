@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import {
   possibleQueueKeys,
   queueKey,
@@ -125,10 +126,7 @@ export class QueueLists {
       return nowMs - (this.#learnedAtMs.get(queue) ?? -Infinity) >= everyMs;
     });
     for (const queue of due) this.#learnedAtMs.set(queue, nowMs);
-    const calls = Array.from({ length: Math.ceil(due.length / QUEUES_A_CALL) }, (_, call) =>
-      this.#learnOf(due.slice(call * QUEUES_A_CALL, (call + 1) * QUEUES_A_CALL)),
-    );
-    await Promise.all(calls);
+    await Promise.all(chunksOf(due, QUEUES_A_CALL).map((part) => this.#learnOf(part)));
   }
 
   async #learnOf(queues: readonly string[]): Promise<void> {

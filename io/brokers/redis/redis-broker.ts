@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import {
   controlExchange,
   encodeControlRequest,
@@ -92,8 +93,7 @@ export class RedisBroker implements Broker {
 
   /** Publishes messages whose keys are already known. */
   async push(messages: readonly PushedMessage[]): Promise<void> {
-    for (let start = 0; start < messages.length; start += MESSAGES_A_CALL) {
-      const part = messages.slice(start, start + MESSAGES_A_CALL);
+    for (const part of chunksOf(messages, MESSAGES_A_CALL)) {
       const args = part.flatMap(({ list, bell, message }) => [list, bell, message]);
       await answered(publishAll.run(this.#client, [], args));
     }
@@ -206,8 +206,7 @@ export class RedisBroker implements Broker {
   /** Removes messages from a list by their exact text. Returns the ids of those that were still there. */
   async #remove(list: string, messages: readonly FoundMessage[]): Promise<readonly string[]> {
     const removed: string[] = [];
-    for (let start = 0; start < messages.length; start += REMOVALS_A_CALL) {
-      const part = messages.slice(start, start + REMOVALS_A_CALL);
+    for (const part of chunksOf(messages, REMOVALS_A_CALL)) {
       const counts = await Promise.all(part.map(({ text }) => answered(this.#client.lrem(list, 1, text))));
       removed.push(...part.filter((_each, index) => (counts[index] ?? 0) > 0).map(({ id }) => id));
     }
@@ -248,9 +247,7 @@ export class RedisBroker implements Broker {
 
 /** Splits ids into parts that fit into one request. */
 function requestsOf(ids: Iterable<string>): readonly (readonly string[])[] {
-  const all = [...ids];
-  const count = Math.ceil(all.length / IDS_A_REQUEST);
-  return Array.from({ length: count }, (_each, at) => all.slice(at * IDS_A_REQUEST, (at + 1) * IDS_A_REQUEST));
+  return chunksOf([...ids], IDS_A_REQUEST);
 }
 
 interface FoundMessage {

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { markRequeued } from '#core/celery/redelivery.ts';
 import { redisScript, type ScriptArgument } from '../../redis/redis-script.ts';
 import { BrokerUnavailable, type Publication } from '../broker.ts';
@@ -137,10 +138,7 @@ export class RedisSchedule implements WorkerSchedule {
   }
 
   #runInParts<Reply>(operation: string, names: readonly string[]): Promise<readonly Reply[]> {
-    const parts = Array.from({ length: Math.ceil(names.length / NAMES_A_CALL) }, (_each, at) =>
-      names.slice(at * NAMES_A_CALL, (at + 1) * NAMES_A_CALL),
-    );
-    return Promise.all(parts.map((part) => this.#run<Reply>(operation, part)));
+    return Promise.all(chunksOf(names, NAMES_A_CALL).map((part) => this.#run<Reply>(operation, part)));
   }
 
   #run<Reply>(operation: string, args: readonly ScriptArgument[]): Promise<Reply> {

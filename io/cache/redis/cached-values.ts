@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { cachedFoldersKey, dropUsersScript, folderUsersPrefix, usersScript } from './cache-scripts.ts';
 
 const [foldersPerCall, runsPerCall] = [500, 5_000];
@@ -17,8 +18,7 @@ export class CachedValues {
   /** Those of the folders that have no entry in the cache, each with the runs that took its value from there. */
   async withoutEntry(folders: readonly string[]): Promise<ReadonlyMap<string, readonly string[]>> {
     const found = new Map<string, readonly string[]>();
-    for (let at = 0; at < folders.length; at += foldersPerCall) {
-      const part = folders.slice(at, at + foldersPerCall);
+    for (const part of chunksOf(folders, foldersPerCall)) {
       const args = [folderUsersPrefix(this.#prefix), ...part];
       const answers = (await usersScript.run(this.#redis, [cachedFoldersKey(this.#prefix)], args)) as unknown[];
       for (const [index, folder] of part.entries()) {
@@ -35,16 +35,16 @@ export class CachedValues {
     staleAmong: (runs: readonly string[]) => Promise<readonly string[]>,
   ): Promise<void> {
     const parts: { readonly keys: string[]; readonly users: readonly string[] }[] = [];
-    for (let at = 0; at < folders.length; at += foldersPerCall) {
-      const keys = folders.slice(at, at + foldersPerCall).map((folder) => folderUsersPrefix(this.#prefix) + folder);
+    for (const part of chunksOf(folders, foldersPerCall)) {
+      const keys = part.map((folder) => folderUsersPrefix(this.#prefix) + folder);
       parts.push({ keys, users: await this.#redis.sunion(keys) });
     }
     const all = [...new Set(parts.flatMap(({ users }) => users))];
     const stale = new Set(all.length === 0 ? [] : await staleAmong(all));
     for (const { keys, users } of parts) {
       const gone = users.filter((run) => stale.has(run));
-      for (let at = 0; at < gone.length; at += runsPerCall)
-        await dropUsersScript.run(this.#redis, keys, gone.slice(at, at + runsPerCall));
+      for (const part of chunksOf(gone, runsPerCall))
+        await dropUsersScript.run(this.#redis, keys, part);
     }
   }
 

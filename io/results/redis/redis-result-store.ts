@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { openPartsKey } from '#core/attempts/open-parts.ts';
+import { chunksOf } from '#core/base/chunks.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
 import { withReserve } from '../../redis/full-redis.ts';
@@ -208,9 +209,7 @@ export class RedisResultStore implements ResultStore {
 
   /** Splits a call into parts of limited size, which are sent at once. Returns the answers in the order of `all`. */
   async #inParts<T>(all: readonly T[], call: (part: readonly T[]) => Promise<unknown>): Promise<unknown[]> {
-    const calls: Promise<unknown>[] = [];
-    for (let start = 0; start < all.length; start += KEYS_A_CALL)
-      calls.push(call(all.slice(start, start + KEYS_A_CALL)));
+    const calls = chunksOf(all, KEYS_A_CALL).map((part) => call(part));
     try {
       return (await Promise.all(calls)).flat();
     } catch (error) {

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 
 /**
@@ -32,13 +33,8 @@ export async function readHeld(
   queues: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {
   const replies = await Promise.all(
-    chunksOf(queues).map((chunk) => ledgerScript.run(results, [], [prefix, ...chunk]) as Promise<number[]>),
+    chunksOf(queues, queuesPerCall).map((chunk) => ledgerScript.run(results, [], [prefix, ...chunk]) as Promise<number[]>),
   );
   const held = replies.flat();
   return new Map(queues.map((queue, at) => [queue, held[at] ?? 0]));
-}
-
-function chunksOf(queues: readonly string[]): (readonly string[])[] {
-  const count = Math.ceil(queues.length / queuesPerCall);
-  return Array.from({ length: count }, (_, i) => queues.slice(i * queuesPerCall, (i + 1) * queuesPerCall));
 }

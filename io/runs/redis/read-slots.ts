@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { StoredRun } from '#core/workflow/state/advance.ts';
 import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
@@ -49,8 +50,7 @@ export async function readTexts(
   slots: readonly number[],
 ): Promise<ReadonlyMap<number, JsonText>> {
   const texts = new Map<number, JsonText>();
-  for (let from = 0; from < slots.length; from += textsPerCall) {
-    const asked = slots.slice(from, from + textsPerCall);
+  for (const asked of chunksOf(slots, textsPerCall)) {
     const fields = asked.map((slot) => keptField(maps, slot));
     const found = await answered(readTextsOrReferred({ client, keys: new RunKeys(prefix), uid }, fields));
     asked.forEach((slot, at) => {

@@ -1,4 +1,5 @@
 import type { ChainableCommander, Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -143,8 +144,8 @@ export class RedisRunStore implements RunStore {
     slots: readonly number[],
   ): Promise<readonly (JsonText | undefined)[]> {
     const texts: (JsonText | undefined)[] = [];
-    for (let from = 0; from < slots.length; from += textsPerCall) {
-      const fields = slots.slice(from, from + textsPerCall).map((slot) => keptField(maps, slot));
+    for (const part of chunksOf(slots, textsPerCall)) {
+      const fields = part.map((slot) => keptField(maps, slot));
       const found = await guarded(() => this.#client.hmget(this.#keys.kept(uid), ...fields));
       for (const text of found) texts.push((text ?? undefined) as JsonText | undefined);
     }
@@ -154,8 +155,7 @@ export class RedisRunStore implements RunStore {
   async revisions(runs: readonly RunKey[]): Promise<readonly (number | undefined)[]> {
     const found: (number | undefined)[] = [];
     // One call after the other, so that the server can answer other clients in between.
-    for (let from = 0; from < runs.length; from += revisionsPerCall) {
-      const asked = runs.slice(from, from + revisionsPerCall);
+    for (const asked of chunksOf(runs, revisionsPerCall)) {
       const keys = asked.flatMap(({ uid }) => [this.#keys.head(uid), this.#keys.slots(uid)]);
       const [text] = await this.#run(scripts.revisions, keys, []);
       for (const rev of String(text).split(' ')) found.push(rev === '-' ? undefined : Number(rev));

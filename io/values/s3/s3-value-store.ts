@@ -3,6 +3,7 @@ import { Agent as HttpAgent, request as requestHttp, type IncomingMessage, type 
 import { Agent as HttpsAgent, request as requestHttps } from 'node:https';
 import { isIP } from 'node:net';
 import { AwsV4Signer } from 'aws4fetch';
+import { chunksOf } from '#core/base/chunks.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
@@ -106,8 +107,8 @@ export class S3ValueStore implements ValueStore {
     do {
       page = await this.#list(`${run}/`, page?.next);
       const { names } = page;
-      for (let at = 0; at < names.length; at += DELETED_AT_ONCE)
-        await Promise.all(names.slice(at, at + DELETED_AT_ONCE).map((name) => this.#remove(name)));
+      for (const part of chunksOf(names, DELETED_AT_ONCE))
+        await Promise.all(part.map((name) => this.#remove(name)));
     } while (page.next !== undefined);
   }
 

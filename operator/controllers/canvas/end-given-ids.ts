@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { chunksOf } from '#core/base/chunks.ts';
 import { nullText } from '#core/base/json-text.ts';
 import { encodeException } from '#core/celery/exception.ts';
 import { copyUnder } from '#core/celery/result-copy.ts';
@@ -61,8 +62,7 @@ async function endIds({ ids, queues }: IdsInCanvas, end: ExpiringEnd, around: Su
   const queue = ids.length === 0 ? undefined : queueOfApp(queues, around);
   // An end for the app's own store has to last until a pool has copied it.
   const expiry = queue === undefined ? end.expiry : undefined;
-  for (let at = 0; at < ids.length; at += endsPerCall) {
-    const part = ids.slice(at, at + endsPerCall);
+  for (const part of chunksOf(ids, endsPerCall)) {
     const textOf = (id: string): string => copyUnder(id, failureText(id, end, around.deps.nowMs()));
     await storeEnds(
       part.map((id) => ({ id, text: textOf(id), replaces: false, expiry })),

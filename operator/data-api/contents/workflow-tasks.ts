@@ -1,3 +1,4 @@
+import { chunksOf } from '#core/base/chunks.ts';
 import { findTasks, type TaskPlace } from '#core/queue-contents/find-tasks.ts';
 import { workflowTaskColumns, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
 import { namedTaskOf, placeName } from '#core/queue-contents/workflow-task-name.ts';
@@ -93,8 +94,8 @@ export class WorkflowTasks implements ServedResource<WorkflowTask> {
         throw new ApiFailure(reason, `the list cannot be continued: ${why}`);
       warnings.push(why);
     };
-    for (let from = 0; from < refs.length; from += AT_ONCE) {
-      const opening = refs.slice(from, from + AT_ONCE).map(async (ref) => {
+    for (const part of chunksOf(refs, AT_ONCE)) {
+      const opening = part.map(async (ref) => {
         return { ref, opened: await this.#options.runs.open(ref, isSame(ref, after) ? 'Same' : usual) };
       });
       for (const { ref, opened } of await Promise.all(opening)) {

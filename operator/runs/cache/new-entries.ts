@@ -1,3 +1,4 @@
+import { chunksOf } from '#core/base/chunks.ts';
 import { sizeOfResult, type NewEntry } from '#core/cache/cache-entry.ts';
 import { listItems } from '#core/celery/list-parts.ts';
 import type { Observation } from '#core/workflow/decide/observation.ts';
@@ -30,8 +31,8 @@ export async function keepEntries(store: CacheStore, all: readonly NewEntry[]): 
   // Of two results that a repeated message gave, the run keeps the first, and so does the cache.
   const entries = [...Map.groupBy(all, ({ key }) => key).values()].flatMap(([first]) => first ?? []);
   let [refused, evicted] = [0, 0];
-  for (let at = 0; at < entries.length; at += keysPerTurn) {
-    const kept = await store.keep(entries.slice(at, at + keysPerTurn));
+  for (const part of chunksOf(entries, keysPerTurn)) {
+    const kept = await store.keep(part);
     [refused, evicted] = [refused + kept.refused, evicted + kept.evicted];
   }
   return { refused, evicted, stored: entries.length - refused };

@@ -1,3 +1,4 @@
+import { chunksOf } from '#core/base/chunks.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
 import { isOfImages } from '#core/cache/entry-images.ts';
@@ -84,8 +85,8 @@ async function goneFolders(
   const folders = new Map(large.map(({ result, folder }) => [keptReferences(result)[0]?.url ?? '', folder]));
   const urls = [...folders.keys()].filter((url) => !looked.has(url));
   const look = async (url: string) => looked.set(url, await hasValue(url));
-  for (let at = 0; at < urls.length; at += valuesAtOnce) {
-    const answers = await Promise.allSettled(urls.slice(at, at + valuesAtOnce).map(look));
+  for (const part of chunksOf(urls, valuesAtOnce)) {
+    const answers = await Promise.allSettled(part.map(look));
     if (answers.some(({ status }) => status === 'rejected')) break;
   }
   return new Set([...folders].flatMap(([url, folder]) => (looked.get(url) === false ? [folder] : [])));

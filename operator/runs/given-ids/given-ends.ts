@@ -1,3 +1,4 @@
+import { chunksOf } from '#core/base/chunks.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { isLoneErrback } from '#core/canvas/members.ts';
@@ -126,8 +127,7 @@ export class GivenEnds {
     forEachGivenId(plan, (id, { index: step }, member) => {
       if (this.#hasRun({ id, step, member, slot: taskSlotOf(plan, state.maps, { step, member }) })) ids.push(id);
     });
-    for (let at = 0; at < ids.length; at += endsPerCall) {
-      const part = ids.slice(at, at + endsPerCall);
+    for (const part of chunksOf(ids, endsPerCall)) {
       const there = await this.#ports.results.glance(part);
       for (const [index, id] of part.entries()) if (!isEnd(there[index]?.head)) gone.add(id);
     }

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { chunksOf } from '#core/base/chunks.ts';
 import { listEndings, usualPriorityLists } from '#core/celery/queue-key.ts';
 import { SOON_MS } from '#core/scaling/starting-soon.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
@@ -40,7 +41,7 @@ export async function readBrokerDepths(
   prefix: string,
   { queues, podUids, separators = [usualPriorityLists.separator] }: RedisDepthsWanted,
 ): Promise<RedisDepths> {
-  const [first = [], ...rest] = chunksOf(queues);
+  const [first = [], ...rest] = chunksOf(queues, queuesPerCall);
   const steps = listEndings(separators).slice(1);
   const requests = [{ queues: first, podUids }, ...rest.map((chunk) => ({ queues: chunk }))];
   const common = { prefix, steps, soonMs: SOON_MS };
@@ -121,9 +122,4 @@ function listsByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string
 
 function linesByQueue(found: readonly (readonly string[])[]): ReadonlyMap<string, LinesDepth> {
   return new Map(found.map(([queue = '', json = '']) => [queue, JSON.parse(json) as LinesDepth]));
-}
-
-function chunksOf(queues: readonly string[]): (readonly string[])[] {
-  const count = Math.ceil(queues.length / queuesPerCall);
-  return Array.from({ length: count }, (_, i) => queues.slice(i * queuesPerCall, (i + 1) * queuesPerCall));
 }
