@@ -1,3 +1,4 @@
+import { jsonIn } from '#core/base/json-fields.ts';
 import { parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { Unusable } from '../exit-code.ts';
 import { fieldsOf, type SourceFile } from '../manifest/manifest.ts';
@@ -34,7 +35,7 @@ export interface OpenedRun {
 
 /** Throws `Unusable` for a file that `pull` did not write. */
 export function openPulled({ name, text }: SourceFile): OpenedRun {
-  const { workflow, results } = fieldsOf(parsed(text));
+  const { workflow, results } = fieldsOf(jsonIn(text, parseJson));
   if (typeof workflow !== 'object' || workflow === null || !Array.isArray(results))
     throw new Unusable(`${name} is no pulled run: kubectl arpeggio pull NAME writes one, and --from takes it`);
   const kept = (results as readonly PulledResult[])
@@ -52,14 +53,6 @@ function isOfEachRound(path: string): boolean {
 
 export function placeKey({ step, member }: Pick<PulledResult, 'step' | 'member'>): string {
   return `${step}/${member}`;
-}
-
-function parsed(text: string): unknown {
-  try {
-    return parseJson(text);
-  } catch {
-    return undefined;
-  }
 }
 
 /** The keys under which elements stand in elements. All others hold values of users. */

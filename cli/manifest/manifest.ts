@@ -1,3 +1,4 @@
+import { stringOf } from '#core/base/json-fields.ts';
 import { positionIn } from './position.ts';
 import type { Note } from './parse-yaml.ts';
 import { valueOf, type YamlNode } from './yaml-node.ts';
@@ -31,11 +32,11 @@ export function manifestOf(file: SourceFile, root: YamlNode, changes: readonly N
     file,
     root,
     value,
-    kind: textOf(fields['kind']),
-    apiVersion: textOf(fields['apiVersion']),
+    kind: stringOf(fields['kind']) ?? '',
+    apiVersion: stringOf(fields['apiVersion']) ?? '',
     // A cluster would put letters behind it.
-    name: textOf(name ?? generateName),
-    namespace: textOf(namespace),
+    name: stringOf(name ?? generateName) ?? '',
+    namespace: stringOf(namespace) ?? '',
     changes,
   };
 }
@@ -49,8 +50,4 @@ export function titleOf(manifest: Manifest): string {
 
 export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : {};
-}
-
-function textOf(value: unknown): string {
-  return typeof value === 'string' ? value : '';
 }

@@ -1,5 +1,6 @@
 import { cutText } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
+import { fieldsOf, jsonIn } from '../base/json-fields.ts';
 import { keptMs, noteLimits, type AttemptNote } from './attempt-note.ts';
 
 /** The worker process that wrote a batch. */
@@ -29,8 +30,6 @@ export interface NoteBatch extends NoteWriter {
   readonly tracebacks?: Readonly<Record<string, string>>;
   readonly notes: readonly AttemptNote[];
 }
-
-type Fields = Readonly<Record<string, unknown>>;
 
 const nameCharacters = 253;
 /** The year 5000. Every time up to here can be written as a date. */
@@ -86,19 +85,6 @@ function noteOf(value: unknown): AttemptNote | undefined {
   for (const key of ['stepId', 'mergedInto'] as const) if (fields[key] !== undefined) note[key] = textOf(fields[key]);
   if (fields['error'] !== undefined) note.error = textOf(fields['error'], noteLimits.errorCharacters);
   return note;
-}
-
-/** Undefined if the text is not JSON. */
-export function jsonIn(text: string | null | undefined): unknown {
-  try {
-    return JSON.parse(text ?? '');
-  } catch {
-    return undefined;
-  }
-}
-
-function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null ? (value as Fields) : {};
 }
 
 function textOf(value: unknown, characters = nameCharacters): string {

@@ -1,14 +1,13 @@
+import { objectOf, stringOf, type Fields } from '../base/json-fields.ts';
 import { parseJson, stringifyJson } from '../base/json-text.ts';
 import { parsePythonJson } from '../base/python-json.ts';
-
-type Json = Readonly<Record<string, unknown>>;
 
 /** A task message as RabbitMQ carries it. Undefined properties are absent. */
 export interface AmqpMessage {
   /** The base64 of the body's bytes. On the wire the body is not encoded. */
   readonly body: string;
   /** JSON values. A number may be a `RawNumber`, which keeps its digits. */
-  readonly headers: Json;
+  readonly headers: Fields;
   readonly contentType?: string | undefined;
   readonly contentEncoding?: string | undefined;
   readonly deliveryMode?: number | undefined;
@@ -39,13 +38,13 @@ export function amqpFromText(text: string): AmqpMessage | undefined {
   return {
     body: properties['body_encoding'] === 'base64' ? body : utf8Base64(body),
     headers,
-    contentType: textOf(envelope['content-type']),
-    contentEncoding: textOf(envelope['content-encoding']),
+    contentType: stringOf(envelope['content-type']),
+    contentEncoding: stringOf(envelope['content-encoding']),
     deliveryMode: properties['delivery_mode'] === 1 ? 1 : 2,
     priority: priorityOf(properties['priority']),
-    correlationId: textOf(properties['correlation_id']),
-    replyTo: textOf(properties['reply_to']),
-    expiration: textOf(properties['expiration']),
+    correlationId: stringOf(properties['correlation_id']),
+    replyTo: stringOf(properties['reply_to']),
+    expiration: stringOf(properties['expiration']),
   };
 }
 
@@ -97,7 +96,7 @@ export function markedAsSentAnew(text: string): string {
 /** In Celery's order: RabbitMQ 4 sorts headers by name, and `messageId` relies on `id` coming before users' headers. */
 const firstHeaders = ['lang', 'task', 'id'];
 
-function ownHeaders(headers: Json): Json {
+function ownHeaders(headers: Fields): Fields {
   const names = Object.keys(headers).filter(
     (name) => !brokerHeader.test(name) && name !== sentAnewHeader && !firstHeaders.includes(name),
   );
@@ -123,12 +122,4 @@ function utf8Base64(text: string): string {
 
 function priorityOf(value: unknown): number {
   return typeof value === 'number' ? Math.min(Math.max(Math.trunc(value) || 0, 0), 255) : 0;
-}
-
-function objectOf(value: unknown): Json | undefined {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Json) : undefined;
-}
-
-function textOf(value: unknown): string | undefined {
-  return typeof value === 'string' ? value : undefined;
 }

@@ -1,3 +1,4 @@
+import { jsonIn, objectOf, stringOf, type Fields } from '../base/json-fields.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 import { ok, type Result } from '../base/result.ts';
 import { decodeBase64 } from './base64.ts';
@@ -5,8 +6,6 @@ import { malformed, type DecodeError } from './decode-error.ts';
 import { ownIdent } from './event.ts';
 import { encodeFanoutMessage } from './fanout-message.ts';
 import { revokeUniqueCommand } from './running-survivor.ts';
-
-type Json = Readonly<Record<string, unknown>>;
 
 /** Celery's fanout exchange for remote control. Its channel in Redis is `/<db>.<exchange>`. */
 export const controlExchange = 'celery.pidbox';
@@ -17,7 +16,7 @@ export const replyExchange = 'reply.celery.pidbox';
 /** A remote control request to the workers of a broker. */
 export interface ControlRequest {
   readonly method: string;
-  readonly arguments: Json;
+  readonly arguments: Fields;
   /**
    * Nodenames of the workers that the request addresses. Undefined addresses all workers, as an empty list does in
    * Celery.
@@ -77,7 +76,7 @@ export function decodeControlRequest(raw: string): Result<ControlRequest, Decode
   }
   const [first, ...others] = stringsOf(body['destination']) ?? [];
   const destination = first === undefined ? undefined : [first, ...others];
-  const pattern = textOf(body['pattern']);
+  const pattern = stringOf(body['pattern']);
   if (pattern !== undefined && body['matcher'] === 'pcre') {
     return malformed('MalformedBody', 'workers can be meant by nodename and by glob only');
   }
@@ -107,12 +106,12 @@ export function decodeControlReply(raw: string): ControlReply | undefined {
  */
 export function leavingNodename(raw: string): string | undefined {
   const event = bodyOf(messageOf(raw));
-  return event?.['sw_ident'] === ownIdent ? undefined : textOf(event?.['hostname']);
+  return event?.['sw_ident'] === ownIdent ? undefined : stringOf(event?.['hostname']);
 }
 
 /** The nodename of the worker that sent this event. Undefined for anything else. Never throws. */
 export function nodenameIn(raw: string): string | undefined {
-  return textOf(bodyOf(messageOf(raw))?.['hostname']);
+  return stringOf(bodyOf(messageOf(raw))?.['hostname']);
 }
 
 /** Whether the request addresses the worker with this nodename. */
@@ -173,42 +172,26 @@ export function greetedIds({ arguments: args }: ControlRequest): readonly string
   return stringsOf(revoked) ?? Object.keys(objectOf(revoked) ?? {});
 }
 
-function replyOf(body: Json): ControlRequest['reply'] {
+function replyOf(body: Fields): ControlRequest['reply'] {
   const to = objectOf(body['reply_to'])?.['routing_key'];
   const { ticket } = body;
   return typeof to === 'string' && typeof ticket === 'string' ? { routingKey: to, ticket } : undefined;
 }
 
-function clockOf(message: Json | undefined): Pick<ControlRequest, 'clock'> {
+function clockOf(message: Fields | undefined): Pick<ControlRequest, 'clock'> {
   const clock = objectOf(message?.['headers'])?.['clock'];
   return typeof clock === 'number' && clock > 0 ? { clock } : {};
 }
 
-function textOf(value: unknown): string | undefined {
-  return typeof value === 'string' && value !== '' ? value : undefined;
+function messageOf(raw: string): Fields | undefined {
+  return objectOf(jsonIn(raw, parsePythonJson));
 }
 
-function messageOf(raw: string): Json | undefined {
-  return objectOf(parseOrUndefined(raw));
-}
-
-function bodyOf(message: Json | undefined): Json | undefined {
+function bodyOf(message: Fields | undefined): Fields | undefined {
   const body = message?.['body'];
   if (typeof body !== 'string') return undefined;
   const isBase64 = objectOf(message?.['properties'])?.['body_encoding'] === 'base64';
-  return objectOf(parseOrUndefined((isBase64 ? decodeBase64(body) : body) ?? ''));
-}
-
-function parseOrUndefined(text: string): unknown {
-  try {
-    return parsePythonJson(text);
-  } catch {
-    return undefined;
-  }
-}
-
-function objectOf(value: unknown): Json | undefined {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Json) : undefined;
+  return objectOf(jsonIn(isBase64 ? decodeBase64(body) : body, parsePythonJson));
 }
 
 /** The strings in a list; undefined when the value is not a list. */

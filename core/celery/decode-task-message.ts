@@ -1,3 +1,4 @@
+import { jsonIn, objectOf, type Fields } from '../base/json-fields.ts';
 import { elements, entries, topLevelSpan } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { nullText, stringifyJson } from '../base/json-text.ts';
@@ -12,7 +13,6 @@ import type { TaskMessage, TimeLimit } from './task-message.ts';
 const unreadable =
   'and the body cannot be read so: let the client compress with gzip, bzip2, lzma, brotli or zstd (task_compression), or not at all';
 
-type Json = Readonly<Record<string, unknown>>;
 type Body = Pick<TaskMessage, 'argsText' | 'kwargsText' | 'embed'>;
 
 /** Decompresses a body, given its MIME type and its base64. Returns undefined when that fails, and never throws. */
@@ -20,7 +20,7 @@ export type Inflate = (type: string, body: string) => string | undefined;
 
 /** Reads a message that any Celery client may have put into a queue. Never throws. Compressed bodies need `inflate`. */
 export function decodeTaskMessage(raw: string, inflate?: Inflate): Result<TaskMessage, DecodeError> {
-  const message = objectOf(parseOrUndefined(raw));
+  const message = objectOf(jsonIn(raw, parsePythonJson));
   if (message === undefined) return malformed('NotJson', 'the message is not a JSON object');
   const contentType = message['content-type'];
   if (contentType !== 'application/json') {
@@ -40,8 +40,8 @@ export function decodeTaskMessage(raw: string, inflate?: Inflate): Result<TaskMe
 }
 
 interface BodyCover {
-  readonly headers: Json;
-  readonly properties: Json;
+  readonly headers: Fields;
+  readonly properties: Fields;
   readonly inflate: Inflate | undefined;
 }
 
@@ -87,7 +87,7 @@ function splitBody(text: string): Result<Body, DecodeError> {
   return embed.ok ? ok({ argsText, kwargsText, embed: embed.value }) : embed;
 }
 
-function decodeRest(raw: string, headers: Json, properties: Json, body: Body): Result<TaskMessage, DecodeError> {
+function decodeRest(raw: string, headers: Fields, properties: Fields, body: Body): Result<TaskMessage, DecodeError> {
   const wrong = ['eta', 'expires'].find((name) => !isDateOrNothing(headers[name]));
   if (wrong !== undefined) return malformed('MalformedHeader', `headers.${wrong} is not an ISO 8601 date`);
   const id = String(headers['id']);
@@ -131,7 +131,7 @@ const none: ReadonlyMap<string, JsonText> = new Map();
  * Headers of the user as JSON text. They come from the parsed headers, unless one may have a number: then they are cut
  * from the raw text, so that numbers stay as written.
  */
-function customHeaders(raw: string, headers: Json): ReadonlyMap<string, JsonText> {
+function customHeaders(raw: string, headers: Fields): ReadonlyMap<string, JsonText> {
   const names = Object.keys(headers).filter((name) => !knownHeaders.has(name));
   if (names.length === 0) return none;
   if (names.every((name) => hasOnlyStrings(headers[name], 2))) {
@@ -158,18 +158,6 @@ const isoDate = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:?\d\d)?$/
 
 function isDateOrNothing(value: unknown): boolean {
   return value === null || value === undefined || (typeof value === 'string' && isoDate.test(value));
-}
-
-function parseOrUndefined(raw: string): unknown {
-  try {
-    return parsePythonJson(raw);
-  } catch {
-    return undefined;
-  }
-}
-
-function objectOf(value: unknown): Json | undefined {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Json) : undefined;
 }
 
 function stringOr<T>(value: unknown, otherwise: T): string | T {

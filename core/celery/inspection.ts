@@ -1,3 +1,4 @@
+import { fieldsOf, stringOf } from '../base/json-fields.ts';
 import type { ControlRequest } from './control-message.ts';
 
 /** Celery's names for questions about the tasks that a worker has (celery/worker/control.py, 5.2 to 5.7). */
@@ -33,12 +34,12 @@ export function idsHeld(method: InspectMethod, answer: unknown): readonly string
   if (method === 'stats') return [];
   if (method === 'query_task') return Object.keys(answer);
   if (!Array.isArray(answer)) return undefined;
-  return (answer as unknown[]).flatMap((each) => idOf(method === 'scheduled' ? field(each, 'request') : each) ?? []);
+  return (answer as unknown[]).flatMap((each) => idOf(method === 'scheduled' ? fieldsOf(each)['request'] : each) ?? []);
 }
 
 /** How long the worker process has been running, according to its `stats`; undefined when they do not say. */
 export function uptimeMsOf(stats: unknown): number | undefined {
-  const seconds = field(stats, 'uptime');
+  const seconds = fieldsOf(stats)['uptime'];
   return typeof seconds === 'number' && seconds >= 0 ? seconds * 1_000 : undefined;
 }
 
@@ -53,10 +54,5 @@ export function unknownMethod(method: string): string {
 }
 
 function idOf(info: unknown): string | undefined {
-  const id = field(info, 'id');
-  return typeof id === 'string' ? id : undefined;
-}
-
-function field(value: unknown, name: string): unknown {
-  return value !== null && typeof value === 'object' ? (value as Readonly<Record<string, unknown>>)[name] : undefined;
+  return stringOf(fieldsOf(info)['id']);
 }

@@ -1,4 +1,5 @@
 import { defined } from '../base/defined.ts';
+import { stringOf } from '../base/json-fields.ts';
 import { topLevelSpan } from '../base/json-span.ts';
 import { nullText, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { isPythonJson, parsePythonJson } from '../base/python-json.ts';
@@ -153,16 +154,16 @@ function decodeAnyResult(text: string): Result<StoredResult, DecodeError> {
   }
   const status = meta['status'];
   return ok({
-    id: stringOrUndefined(meta['task_id']),
+    id: stringOf(meta['task_id']),
     status,
     resultText: spanText(text, 'result'),
     ...exceptionOf(status, text, meta['result']),
-    traceback: stringOrUndefined(meta['traceback']) ?? null,
+    traceback: stringOf(meta['traceback']) ?? null,
     childrenText: spanText(text, 'children'),
-    dateDone: stringOrUndefined(meta['date_done']) ?? null,
-    groupId: stringOrUndefined(meta['group_id']) ?? null,
-    parentId: stringOrUndefined(meta['parent_id']) ?? null,
-    worker: stringOrUndefined(meta['worker']),
+    dateDone: stringOf(meta['date_done']) ?? null,
+    groupId: stringOf(meta['group_id']) ?? null,
+    parentId: stringOf(meta['parent_id']) ?? null,
+    worker: stringOf(meta['worker']),
     isReference: meta['arpeggio_value'] === 'reference',
     ...defined({
       cleared: decodeCleared(meta[clearedField]),
@@ -227,8 +228,8 @@ function exceptionOf(status: TaskStatus, text: string, result: unknown): Excepti
   const { exc_type: type, exc_module: module } = result as Record<string, unknown>;
   const message = spanText(spanText(text, 'result'), 'exc_message');
   return {
-    excType: stringOrUndefined(type),
-    excModule: stringOrUndefined(module),
+    excType: stringOf(type),
+    excModule: stringOf(module),
     excMessageText: message.startsWith('[') ? message : (`[${message === 'null' ? '' : message}]` as JsonText),
   };
 }
@@ -245,8 +246,4 @@ export function exceptionText(messageText: JsonText | undefined): string {
 function spanText(text: string, key: string): JsonText {
   const span = topLevelSpan(text, key);
   return span === undefined ? nullText : (text.slice(span[0], span[1]) as JsonText);
-}
-
-function stringOrUndefined(value: unknown): string | undefined {
-  return typeof value === 'string' ? value : undefined;
 }

@@ -1,3 +1,4 @@
+import { stringOf } from '../base/json-fields.ts';
 import { topLevelSpan } from '../base/json-span.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 
@@ -9,9 +10,5 @@ export function shownArguments(raw: string): { readonly args: string; readonly k
   const span = topLevelSpan(raw, 'headers');
   const headers = span === undefined ? {} : parsePythonJson(raw.slice(span[0], span[1]));
   const { argsrepr, kwargsrepr } = headers as { readonly argsrepr?: unknown; readonly kwargsrepr?: unknown };
-  return { args: textOf(argsrepr), kwargs: textOf(kwargsrepr) };
-}
-
-function textOf(value: unknown): string {
-  return typeof value === 'string' ? value : '';
+  return { args: stringOf(argsrepr) ?? '', kwargs: stringOf(kwargsrepr) ?? '' };
 }

@@ -1,6 +1,6 @@
-import { jsonIn } from '../attempts/note-batch.ts';
 import { cutText } from '../base/cut-text.ts';
 import { parseDurationMs } from '../base/duration.ts';
+import { jsonIn } from '../base/json-fields.ts';
 import { plainLine } from '../base/plain-text.ts';
 import type { ShownCost, ShownUse, StatusCost } from '../resources/cost.ts';
 import type { WorkflowStatus } from '../resources/workflow-status.ts';

@@ -1,4 +1,5 @@
 import { defined } from '#core/base/defined.ts';
+import { jsonIn } from '#core/base/json-fields.ts';
 import { readAppQueues, type AppQueues } from './app-queues.ts';
 import { settingOf } from './celery-settings.ts';
 import { Notes } from './notes.ts';
@@ -66,12 +67,8 @@ function readOptions(text: string): Fields {
 }
 
 function toldIn(text: string | undefined): Fields | undefined {
-  try {
-    const told: unknown = JSON.parse(text ?? 'null');
-    return isFields(told) ? told : undefined;
-  } catch {
-    return undefined;
-  }
+  const told = jsonIn(text);
+  return isFields(told) ? told : undefined;
 }
 
 /** As in Celery, the task's own options count before those of `task_routes`. */

@@ -1,3 +1,4 @@
+import { fieldsOf } from '#core/base/json-fields.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { stepTask } from './step-task.ts';
@@ -32,10 +33,6 @@ export function idsInCanvas(argsText: string, kwargsText: string): IdsInCanvas {
 }
 
 const composites: ReadonlySet<unknown> = new Set(['chain', 'group', 'chord', stepTask]);
-
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
-}
 
 function addText(texts: Set<string>, value: unknown): void {
   if (typeof value === 'string' && value !== '') texts.add(value);

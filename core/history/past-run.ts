@@ -1,5 +1,6 @@
 import { cutText } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
+import { fieldsOf, jsonIn, type Fields } from '../base/json-fields.ts';
 import { parseJson, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { run48Of } from '../base/task-id.ts';
 import { alikeOf } from '../canvas/alike.ts';
@@ -93,7 +94,7 @@ function placesOf({ plan, state }: RunView, queueOf: EndedRun['queueOf']): Pick<
 
 /** Reads what `stringifyJson` made of a summary or of details. Undefined for what this version cannot read. */
 export function parseSummary(text: string): PastSummary | undefined {
-  const summary = parsed(text) ?? {};
+  const summary = fieldsOf(jsonIn(text, parseJson));
   const { uid, workflow } = summary;
   if (typeof uid !== 'string' || typeof workflow !== 'string') return undefined;
   return { ...summary, ...soundFields(summary, emptySummary), uid, workflow };
@@ -106,11 +107,9 @@ const emptySummary = {
 const emptyDetails = { failures: [], steps: [] };
 
 export function parseDetails(text: string): PastDetails {
-  const details = parsed(text) ?? {};
+  const details = fieldsOf(jsonIn(text, parseJson));
   return { ...details, ...soundFields(details, emptyDetails) };
 }
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /**
  * The fields of `empty` as they were read, or as they are there if that is something else. A list of all namespaces must
@@ -121,15 +120,6 @@ function soundFields<Empty extends Fields>(read: Fields, empty: Empty): Empty {
     typeof read[key] === typeof like && read[key] !== null && Array.isArray(read[key]) === Array.isArray(like);
   const sound = Object.entries(empty).map((field) => [field[0], isSound(field) ? read[field[0]] : field[1]]);
   return Object.fromEntries(sound) as Empty;
-}
-
-function parsed(text: string): Fields | undefined {
-  try {
-    const value = parseJson(text);
-    return typeof value === 'object' && value !== null ? (value as Fields) : undefined;
-  } catch {
-    return undefined;
-  }
 }
 
 export function encodePast(part: PastSummary | PastDetails): JsonText {

@@ -1,10 +1,9 @@
+import { fieldsOf, type Fields } from '../base/json-fields.ts';
 import { fail, ok, type Result } from '../base/result.ts';
 import type { CanvasRun } from './show-canvas-run.ts';
 
 /** What the operator can be asked to do with a run that has no Workflow. */
 export type RunWish = 'Workflow' | 'Cancel' | 'Retry';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 const mayRunAgain: ReadonlySet<string | undefined> = new Set(['Failed', 'Cancelled', 'DeadlineExceeded']);
 
@@ -57,8 +56,4 @@ export function uidIn(patch: unknown): unknown {
 
 function pathsOf(prefix: string, fields: Fields): readonly string[] {
   return Object.keys(fields).map((key) => prefix + key);
-}
-
-function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null ? (value as Fields) : {};
 }

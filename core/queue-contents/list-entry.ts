@@ -1,3 +1,4 @@
+import { stringOf } from '../base/json-fields.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 
 /** An element of a Redis list as the data API reads it: never more than its beginning and its end. */
@@ -40,8 +41,8 @@ function wholeLetter(text: string): BuriedMessage {
   if (typeof letter?.['text'] !== 'string') return { ...unreadable, shown: { text, isCut: false } };
   const { reason, message, at } = letter;
   return {
-    reason: textOr(reason, unreadable.reason),
-    message: textOr(message, ''),
+    reason: stringOf(reason) ?? unreadable.reason,
+    message: stringOf(message) ?? '',
     at: typeof at === 'string' ? at : undefined,
     shown: { text: letter['text'], isCut: false },
   };
@@ -56,10 +57,10 @@ function cutLetter(head: string, tail: string): BuriedMessage {
   const afterBody = tail.indexOf('\\"');
   const rest = afterBody === -1 ? undefined : objectIn(`{"text":"${tail.slice(afterBody)}`)?.['text'];
   return {
-    reason: textOr(reason, unreadable.reason),
-    message: textOr(message, ''),
+    reason: stringOf(reason) ?? unreadable.reason,
+    message: stringOf(message) ?? '',
     at: typeof at === 'string' ? at : undefined,
-    shown: { text: withoutBody(textOr(rest, '')), isCut: true },
+    shown: { text: withoutBody(stringOf(rest) ?? ''), isCut: true },
   };
 }
 
@@ -76,8 +77,4 @@ export function objectIn(text: string): Readonly<Record<string, unknown>> | unde
   } catch {
     return undefined;
   }
-}
-
-function textOr(value: unknown, otherwise: string): string {
-  return typeof value === 'string' ? value : otherwise;
 }

@@ -1,4 +1,5 @@
 import { cutText } from '../base/cut-text.ts';
+import { fieldsOf, stringOf } from '../base/json-fields.ts';
 import { decodeTaskMessage, type Inflate } from '../celery/decode-task-message.ts';
 import { taskIn } from '../celery/large-value.ts';
 import { keyHeader, sentAgainHeader } from '../celery/task-message.ts';
@@ -30,17 +31,17 @@ export interface Shown {
 /** Reads what can be read. Never throws. */
 export function factsOf(message: ShownMessage, shown: Shown): MessageFacts {
   const parts = objectIn(message.text) ?? {};
-  const headers = partOf(parts, 'headers');
-  const properties = partOf(parts, 'properties');
+  const headers = fieldsOf(parts['headers']);
+  const properties = fieldsOf(parts['properties']);
   const { priority } = properties;
   return {
     ...argumentsOf(message, shown),
-    task: textIn({ task: taskIn(headers) }, 'task') ?? '',
-    id: textIn(headers, 'id') ?? textIn(properties, 'correlation_id') ?? '',
+    task: stringOf(taskIn(headers)) ?? '',
+    id: stringOf(headers['id']) ?? stringOf(properties['correlation_id']) ?? '',
     priority: typeof priority === 'number' ? priority : 0,
-    expires: textIn(headers, 'expires'),
-    eta: textIn(headers, 'eta'),
-    workflowUid: textIn(headers, keyHeader)?.split('/')[0],
+    expires: stringOf(headers['expires']),
+    eta: stringOf(headers['eta']),
+    workflowUid: stringOf(headers[keyHeader])?.split('/')[0],
     before: beforeOf(headers[sentAgainHeader]),
   };
 }
@@ -53,18 +54,6 @@ function argumentsOf(
   if (decoded?.ok !== true) return { args: undefined, kwargs: undefined };
   const { argsText, kwargsText } = decoded.value;
   return { args: shorten(argsText, mostCharacters), kwargs: shorten(kwargsText, mostCharacters) };
-}
-
-type Json = Readonly<Record<string, unknown>>;
-
-function partOf(message: Json, name: string): Json {
-  const part = message[name];
-  return typeof part === 'object' && part !== null ? (part as Json) : {};
-}
-
-function textIn(part: Json, name: string): string | undefined {
-  const value = part[name];
-  return typeof value === 'string' ? value : undefined;
 }
 
 function beforeOf(value: unknown): MessageFacts['before'] {

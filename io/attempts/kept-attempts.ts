@@ -5,8 +5,8 @@ import type { RingName } from '#core/attempts/fold/kept-limits.ts';
 import type { Tally } from '#core/attempts/fold/tally.ts';
 import type { TaskProfile } from '#core/attempts/fold/task-profile.ts';
 import type { RingEntry, TimeStep } from '#core/attempts/fold/time-steps.ts';
-import { jsonIn } from '#core/attempts/note-batch.ts';
 import { chunksOf } from '#core/base/chunks.ts';
+import { jsonIn } from '#core/base/json-fields.ts';
 import { answered } from '../brokers/redis/answered.ts';
 import { KeptCosts } from '../cost/kept-costs.ts';
 

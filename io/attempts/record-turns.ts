@@ -3,7 +3,7 @@ import type { Redis } from 'ioredis';
 import { keptLimits, ringBytes, type RingName } from '#core/attempts/fold/kept-limits.ts';
 import type { RecordProgress } from '#core/attempts/fold/record-gaps.ts';
 import type { RingEntry } from '#core/attempts/fold/time-steps.ts';
-import { jsonIn } from '#core/attempts/note-batch.ts';
+import { jsonIn } from '#core/base/json-fields.ts';
 import { answered } from '../brokers/redis/answered.ts';
 import { redisScript, type ScriptArgument } from '../redis/redis-script.ts';
 import { recordBytesKey, recordKey } from './attempt-record.ts';

@@ -1,6 +1,6 @@
 import type { Redis } from 'ioredis';
-import { jsonIn } from '#core/attempts/note-batch.ts';
 import { chunksOf } from '#core/base/chunks.ts';
+import { jsonIn } from '#core/base/json-fields.ts';
 import { addPoolUse, emptyPoolUse, type PoolUse } from '#core/cost/charges.ts';
 import { isAccount, type PodAccount } from '#core/cost/pod-account.ts';
 import { unpackRunCost, type RunCost } from '#core/cost/run-cost.ts';

@@ -1,3 +1,5 @@
+import { fieldsOf, jsonIn } from '#core/base/json-fields.ts';
+
 /** Why a call to the API server failed. With `Unreachable` and `TimedOut` there was no response. */
 export type KubeErrorCode =
   | 'NotFound'
@@ -81,7 +83,7 @@ interface StatusBody {
 
 /** Converts a failed response to an error, using the `Status` object in its body if there is one. */
 export function errorOfAnswer(call: string, status: number, body: string, retryAfter?: string): KubeError {
-  const said = parseStatus(body);
+  const said: StatusBody = fieldsOf(jsonIn(body));
   const message = `${call}: ${String(status)} ${said.message ?? body.slice(0, 200)}`.trim();
   const seconds = said.details?.retryAfterSeconds ?? Number(retryAfter);
   const causes = (said.details?.causes ?? []).flatMap((cause) => (cause.reason === undefined ? [] : [cause.reason]));
@@ -91,15 +93,6 @@ export function errorOfAnswer(call: string, status: number, body: string, retryA
     ...(said.reason === undefined ? {} : { reason: said.reason }),
     ...(Number.isFinite(seconds) && seconds > 0 ? { retryAfterMs: seconds * 1000 } : {}),
   });
-}
-
-function parseStatus(body: string): StatusBody {
-  try {
-    const value: unknown = JSON.parse(body);
-    return value !== null && typeof value === 'object' ? value : {};
-  } catch {
-    return {};
-  }
 }
 
 const codeByStatus: Readonly<Record<number, KubeErrorCode>> = {

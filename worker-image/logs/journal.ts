@@ -1,6 +1,6 @@
 import { openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
-import { jsonIn } from '#core/attempts/note-batch.ts';
+import { jsonIn } from '#core/base/json-fields.ts';
 import type { KeptLog } from '#core/logs/kept-log.ts';
 
 /*
@@ -84,7 +84,7 @@ function entriesIn(path: string): readonly Entry[] {
     const bytes = readFileSync(path);
     // An entry may go on at the start of the file.
     const text = Buffer.concat([bytes, bytes.subarray(0, Math.max(0, bytes.indexOf('\n')))]).toString();
-    return text.split('\n').map(jsonIn).filter(isEntry);
+    return text.split('\n').map((line) => jsonIn(line)).filter(isEntry);
   } catch {
     return [];
   }

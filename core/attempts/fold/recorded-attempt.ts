@@ -1,5 +1,5 @@
+import { jsonIn } from '../../base/json-fields.ts';
 import { attemptStates, type TaskAttemptState } from '../../resources/queue-contents/task-attempt.ts';
-import { jsonIn } from '../note-batch.ts';
 
 /** The pods of one template of a pool. A text is empty if it is unknown. */
 export interface Release {

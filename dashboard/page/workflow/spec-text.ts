@@ -1,14 +1,11 @@
 import { dump } from 'js-yaml';
+import { fieldsOf } from '#core/base/json-fields.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 
 /** The part of a spec at a path such as `spec.chain[1].group[0]`. */
 export function partAt(spec: unknown, path: string): Readonly<Record<string, unknown>> {
   const keys = path.match(/\w+/g)?.slice(1) ?? [];
   return keys.reduce((part, key) => fieldsOf(part[key]), fieldsOf(spec));
-}
-
-function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 }
 
 /** The packed canvas of a Celery client is unreadable, and the other fields show the same steps. */

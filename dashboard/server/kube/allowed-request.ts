@@ -1,3 +1,4 @@
+import { jsonIn, objectOf } from '#core/base/json-fields.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 
@@ -77,7 +78,7 @@ export function judgeRequest({ method, path, query }: AskedRequest): Verdict {
 /** What of a body is not passed on: of an existing object, only `spec` may change. Undefined if the body is fine. */
 export function refusedChange(method: string, path: string, body: string): string | undefined {
   if (method !== 'PATCH' || !path.startsWith(`/apis/${apiVersion}/`)) return undefined;
-  const patch = objectIn(body);
+  const patch = objectOf(jsonIn(body));
   if (patch === undefined) return 'the body is no JSON merge patch';
   const { spec: _spec, apiVersion: _version, kind: _kind, metadata = {}, ...others } = patch;
   const known = new Set(['uid', 'resourceVersion']);
@@ -85,13 +86,4 @@ export function refusedChange(method: string, path: string, body: string): strin
   const inMetadata = isObject ? Object.keys(metadata).filter((key) => !known.has(key)) : ['*'];
   const [refused] = [...Object.keys(others), ...inMetadata.map((key) => `metadata.${key}`)];
   return refused === undefined ? undefined : `the dashboard changes spec alone, and the patch has ${refused}`;
-}
-
-function objectIn(text: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : undefined;
-  } catch {
-    return undefined;
-  }
 }

@@ -1,4 +1,5 @@
 import type { Redis } from 'ioredis';
+import { fieldsOf, jsonIn } from '#core/base/json-fields.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
 import { BINDING_SEPARATOR } from './redis-control.ts';
@@ -60,12 +61,8 @@ export class CeleryQueues {
 }
 
 function queuesIn(about: string): readonly string[] {
-  try {
-    const { queues } = JSON.parse(about) as { readonly queues?: unknown };
+  const { queues } = fieldsOf(jsonIn(about));
     return Array.isArray(queues) ? queues.filter((queue) => typeof queue === 'string') : [];
-  } catch {
-    return [];
-  }
 }
 
 /** Whether an exchange passes messages with this routing key to the queue, by a binding as kombu stores it. */

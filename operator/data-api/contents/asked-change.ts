@@ -1,4 +1,5 @@
 import { msOf } from '#core/base/iso-date.ts';
+import { fieldsOf } from '#core/base/json-fields.ts';
 import type { FoundLetter } from '#core/queue-contents/show-dead-letter.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 
@@ -27,12 +28,8 @@ export function requireSendAgain(change: unknown, { object, facts }: FoundLetter
 
 /** Whether a merge patch sets the label `send` to `again`, and nothing else. */
 function isSendAgain(change: unknown): boolean {
-  const { metadata, ...others } = partsOf(change);
-  const { labels, ...otherMetadata } = partsOf(metadata);
-  const { send, ...otherLabels } = partsOf(labels);
+  const { metadata, ...others } = fieldsOf(change);
+  const { labels, ...otherMetadata } = fieldsOf(metadata);
+  const { send, ...otherLabels } = fieldsOf(labels);
   return send === 'again' && [others, otherMetadata, otherLabels].every((each) => Object.keys(each).length === 0);
-}
-
-function partsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
 }

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { stringOf } from '#core/base/json-fields.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import { pythonRepr } from '#core/celery/python-repr.ts';
 import { beatSendingHeader, sentAgainHeader } from '#core/celery/task-message.ts';
@@ -25,13 +26,13 @@ interface Envelope {
 export function callOf(text: string, otherwise: string): Call {
   const { body, headers: given } = envelopeIn(text);
   const headers = given ?? {};
-  const id = (textIn(headers['id']) ?? messageId(text) ?? otherwise).toWellFormed();
+  const id = (stringOf(headers['id']) ?? messageId(text) ?? otherwise).toWellFormed();
   const digest = createHash('sha256').update(pythonRepr(tellingHeaders.map((name) => headers[name])));
-  digest.update(contentOf(textIn(body) ?? '', textIn(headers['compression'])));
+  digest.update(contentOf(stringOf(body) ?? '', stringOf(headers['compression'])));
   // A dead letter that is sent again is another call.
   if (sentAgainHeader in headers) digest.update(pythonRepr(headers[sentAgainHeader]));
   const call = `${id}.${Math.trunc(Number(headers['retries'])) || 0}#${digest.digest('hex').slice(0, 16)}`;
-  return { id, call, sending: textIn(headers[beatSendingHeader])?.toWellFormed() };
+  return { id, call, sending: stringOf(headers[beatSendingHeader])?.toWellFormed() };
 }
 
 function envelopeIn(text: string): Envelope {
@@ -47,8 +48,4 @@ function envelopeIn(text: string): Envelope {
 function contentOf(base64: string, compression: string | undefined): Buffer | string {
   const bytes = Buffer.from(base64, 'base64');
   return (compression === undefined ? undefined : decompressedText(compression, bytes)) ?? bytes;
-}
-
-function textIn(value: unknown): string | undefined {
-  return typeof value === 'string' ? value : undefined;
 }
