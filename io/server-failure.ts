@@ -58,6 +58,18 @@ export function connectFailures<Address extends { readonly host: string }>(
   ];
 }
 
+/** Says why a server did not answer, for a client that knows no errors besides `connectFailures`. */
+export function describeConnectFailure<Address extends { readonly host: string }>(
+  address: Address,
+  error: unknown,
+  at: (address: Address) => string,
+): string {
+  const said = firstErrorText(error);
+  const { code = '', name = '' } = error as { readonly code?: string; readonly name?: string };
+  const row = connectFailures(at).find(({ fits }) => fits.test(`${code} ${name} ${said}`));
+  return row?.says(address, said) ?? `${at(address)} does not answer: ${said}`;
+}
+
 /** The text of an error. If a name has several addresses, Node joins the errors of all attempts into one without a message. */
 export function firstErrorText(error: unknown): string {
   return error instanceof AggregateError ? firstErrorText(error.errors[0]) : errorText(error);

@@ -1,4 +1,5 @@
 import { mapTask } from '#core/from-celery/map-task.ts';
+import { isPlainObject } from '#worker/tasks/copy-value.ts';
 import { shownValue } from '#worker/tasks/option-values.ts';
 import { checkedGroup, checkedMap, type GroupOptions, type MapOptions } from './call-options.ts';
 import { Canvas, contentsOf, joined, type Contents } from './canvas.ts';
@@ -42,7 +43,7 @@ export function group<const Members extends readonly Step[]>(
 ): Canvas<SharedInput<Members[number]>, OutputsOf<Members>>;
 export function group(...given: readonly unknown[]): Step {
   const [first, options = {}] = given;
-  const isList = given.length <= 2 && isIterable(first) && isOptions(options);
+  const isList = given.length <= 2 && isIterable(first) && isPlainObject(options);
   const members = allOf(isList ? first : given, 'member', 'group');
   const kwargs = encodeNamed(isList ? checkedGroup(options) : {});
   return new Canvas(joined(nodeOf('celery.group', { parts: { tasks: nodesOf(members) }, kwargs }), members));
@@ -94,7 +95,7 @@ export function map<Each extends Step, Options extends MapOptions>(
 ): Canvas<unknown[], MapOutput<Each, Options>>;
 export function map(each: unknown, second?: unknown, third?: unknown): Step {
   const inner = contentsOf(each, 'the first argument of map');
-  const [items, options = {}] = third === undefined && isOptions(second) ? [undefined, second] : [second, third];
+  const [items, options = {}] = third === undefined && isPlainObject(second) ? [undefined, second] : [second, third];
   const kwargs = encodeNamed({ it: items === undefined ? undefined : listOf(items), ...checkedMap(options) });
   return new Canvas(joined(nodeOf(mapTask, { parts: { each: inner.node }, kwargs }), [inner]));
 }
@@ -104,10 +105,6 @@ type MapOutput<Each extends Step, Options> = OrNull<
   'batch' extends keyof Options ? BatchOutput<Each> : OutputOf<Each>[],
   Options
 >;
-
-function isOptions(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
-}
 
 /** Throws `TypeError`. */
 export function listOf(items: unknown): readonly unknown[] {

@@ -1,3 +1,4 @@
+import { counted } from '#core/why/why.ts';
 import type { CheckCommand } from '../command.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import { graphOf, rowText } from '#core/canvas/graph-element.ts';
@@ -101,8 +102,4 @@ function summaryOf(
   ];
   const found = `${counted(errors, 'error')}, ${counted(findings.length - errors, 'warning')}`;
   return `${found} (${objects.join(', ')})`;
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -21,6 +21,20 @@ export function treeRows(root: GraphElement, options: TreeOptions): readonly Tre
   return [{ lead: '', element: root }, ...rowsBelow(root, '', options)];
 }
 
+/** A graph in at most `maxRows` lines, with as many children of each element as fit. One child is shown in any case. */
+export function fittingRows(
+  root: GraphElement,
+  maxRows: number,
+  mattersMore: (element: GraphElement) => number,
+): readonly TreeRow[] {
+  let rows: readonly TreeRow[] = [];
+  for (const mostChildren of [64, 32, 16, 8, 4, 2, 1]) {
+    rows = treeRows(root, { mostChildren, mattersMore });
+    if (rows.length <= maxRows) break;
+  }
+  return rows;
+}
+
 function rowsBelow(element: GraphElement, indent: string, options: TreeOptions): readonly TreeRow[] {
   const shown = chosen(element.children, options);
   const hidden = element.children.length - shown.length;

@@ -1,6 +1,6 @@
 import { rowText, type GraphElement } from '#core/canvas/graph-element.ts';
 import { cacheWords } from '#core/cache/cache-words.ts';
-import { treeRows, type TreeRow } from '../graph/tree-rows.ts';
+import { fittingRows, type TreeRow } from '../graph/tree-rows.ts';
 import { LiveArea } from './live-area.ts';
 import { logLine, type LogEntry } from './log-line.ts';
 import type { RunDisplay, RunSight } from './run-display.ts';
@@ -17,7 +17,6 @@ export interface TreeDisplayOptions {
   readonly pauseMs?: number;
 }
 
-const widths = [64, 32, 16, 8, 4, 2, 1];
 const urgency: Readonly<Record<string, number>> = { Failed: 3, Lost: 3, Running: 2, Active: 2, Retrying: 2 };
 
 /** A tree that is drawn over itself while the run goes on; what tasks write scrolls by above it. */
@@ -62,23 +61,12 @@ export class TreeDisplay implements RunDisplay {
     const { status, states } = see();
     const { colour } = markOf(status.state ?? 'Waiting');
     const head = `${terminal.style('bold', title)}  ${terminal.style(colour, status.state ?? '')}  ${status.progress ?? ''}`;
-    const rows = fittingRows(graph, states, most - 1);
+    const rows = fittingRows(graph, most - 1, ({ path }) => urgency[states.get(path)?.state ?? ''] ?? 0);
     const shown = rows.length <= most - 1 ? rows : rows.slice(0, most - 2);
     const hidden = rows.length - shown.length;
     const rest = hidden === 0 ? [] : [terminal.style('dim', `… ${hidden} more lines`)];
     return [head, ...shown.map((row) => rowLine(row, states, terminal)), ...rest];
   }
-}
-
-/** As many children as fit; what failed or runs before the rest. */
-function fittingRows(graph: GraphElement, states: ReadonlyMap<string, ShownState>, most: number): readonly TreeRow[] {
-  const mattersMore = ({ path }: GraphElement): number => urgency[states.get(path)?.state ?? ''] ?? 0;
-  let rows: readonly TreeRow[] = [];
-  for (const mostChildren of widths) {
-    rows = treeRows(graph, { mostChildren, mattersMore });
-    if (rows.length <= most) break;
-  }
-  return rows;
 }
 
 function rowLine(

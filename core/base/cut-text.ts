@@ -13,3 +13,8 @@ export function cutBefore(text: string, characters: number): string {
   const isHalf = first >= 0xdc00 && first <= 0xdfff;
   return text.slice(text.length - characters + (isHalf ? 1 : 0));
 }
+
+/** Like `cutText`, with an ellipsis after a text that was cut. */
+export function shorten(text: string, characters: number): string {
+  return text.length <= characters ? text : `${cutText(text, characters)}…`;
+}

@@ -1,10 +1,11 @@
+import { elementsIn } from '#core/canvas/inner-elements.ts';
 import { parseCondition } from '#core/expressions/condition.ts';
 import type { Canvas, Element, MapElement, TaskElement } from './element.ts';
 
 /** The names of all steps whose results arguments, maps or conditions of the canvas use. */
 export function referredNames(canvas: Canvas): ReadonlySet<string> {
   const found = new Set<string>();
-  collect(canvas.root, found);
+  for (const element of elementsIn(canvas.root)) collect(element, found);
   for (const task of canvas.finally) collectTask(task, found);
   return found;
 }
@@ -14,10 +15,8 @@ function collect(element: Element, found: Set<string>): void {
     const parsed = parseCondition(element.when);
     if (parsed.ok) for (const name of parsed.value.stepNames) found.add(name);
   }
-  for (const handler of [...element.link, ...element.linkError]) collect(handler, found);
   if (element.kind === 'Task') collectTask(element, found);
   if (element.kind === 'Map') collectMap(element, found);
-  for (const member of innerOf(element)) collect(member, found);
 }
 
 function collectMap({ over }: MapElement, found: Set<string>): void {
@@ -28,18 +27,5 @@ function collectTask({ args, kwargs }: TaskElement, found: Set<string>): void {
   for (const text of [...args, kwargs]) {
     if (typeof text === 'string') continue;
     for (const part of text) if (typeof part !== 'string') found.add(part.name);
-  }
-}
-
-function innerOf(element: Element): readonly Element[] {
-  switch (element.kind) {
-    case 'Task':
-      return [];
-    case 'Chord':
-      return [...element.header, element.body];
-    case 'Map':
-      return [element.each];
-    default:
-      return element.members;
   }
 }

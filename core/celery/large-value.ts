@@ -173,23 +173,14 @@ export interface FoundReference extends ValueReference {
   readonly field?: readonly string[];
 }
 
-/** The pattern of what follows the brace of a reference: in a message with this mark, or else in a text that a run keeps. */
-export function signPattern(mark?: string): string {
-  if (mark === undefined) return '\t';
-  return `"arpeggio\\.dev/mark": ?${stringifyJson(mark).replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}, ?`;
-}
-
-/** The references in a text that a run keeps. */
-export function keptReferences(text: JsonText): readonly FoundReference[] {
-  return hasReference(text) ? found(text, signPattern()) : [];
-}
-
 const slicePattern = '(?:, ?"from": ?(\\d+), ?"count": ?(\\d+), ?"of": ?(\\d+))?';
 const fieldPattern = '(?:, ?"field": ?(\\[(?:"(?:[^"\\\\]|\\\\.)*",? ?)+\\]))?';
 
-function found(text: JsonText, sign: string): readonly FoundReference[] {
+/** The references in a text that a run keeps. */
+export function keptReferences(text: JsonText): readonly FoundReference[] {
+  if (!hasReference(text)) return [];
   const value = `"arpeggio\\.dev/value": ?"([^"\\\\]*)", ?"bytes": ?(\\d+)`;
-  const all = text.matchAll(new RegExp(`\\{${sign}${value}${slicePattern}${fieldPattern}\\}`, 'g'));
+  const all = text.matchAll(new RegExp(`\\{\t${value}${slicePattern}${fieldPattern}\\}`, 'g'));
   return [...all].map(({ 0: whole, 1: url = '', 2: bytes, 3: from, 4: count, 5: of, 6: field, index: start }) => ({
     ...{ url, bytes: Number(bytes) },
     ...{ start, end: start + whole.length },

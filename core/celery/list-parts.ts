@@ -1,15 +1,6 @@
 import { elements, elementSpans, topLevelSpan } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
-import {
-  hasListParts,
-  keptReferences,
-  rangeKey,
-  signPattern,
-  sliceText,
-  type FoundReference,
-  type Slice,
-  type ValueReference,
-} from './large-value.ts';
+import { hasListParts, keptReferences, rangeKey, sliceText, type FoundReference, type Slice, type ValueReference } from './large-value.ts';
 
 /*
  * A list by reference is an ordinary list in which two more kinds of reference stand for some of its items. They are
@@ -53,9 +44,9 @@ export interface FoundRange extends KeptRange {
 const numbers = '\\[(\\d+), ?(\\d+), ?(\\d{1,4}), ?(-?\\d+), ?(-?\\d+)\\]';
 const rangePattern = `"arpeggio\\.dev/kept": ?${numbers}, ?"flat": ?(true|false)(?:, ?"from": ?(\\d+), ?"count": ?(\\d+))?`;
 
-/** The ranges in arguments of a message with this mark, or else in a text of the engine. */
-export function rangesIn(text: JsonText, mark?: string): readonly FoundRange[] {
-  return [...text.matchAll(new RegExp(`\\{${signPattern(mark)}${rangePattern}\\}`, 'g'))].map((found) => ({
+/** The ranges in a text of the engine. */
+export function rangesIn(text: JsonText): readonly FoundRange[] {
+  return [...text.matchAll(new RegExp(`\\{\t${rangePattern}\\}`, 'g'))].map((found) => ({
     fields: [Number(found[1]), Number(found[2]), Number(found[3]), Number(found[4]), Number(found[5])],
     isFlat: found[6] === 'true',
     only: found[7] === undefined ? undefined : { from: Number(found[7]), count: Number(found[8]) },

@@ -1,6 +1,5 @@
 import { jsonIn } from '../base/json-fields.ts';
 
-
 /** `Unfinished`: the attempt still ran when this was saved, and nothing has replaced it since. */
 export const logStates = ['Failed', 'Retried', 'Lost', 'Revoked', 'Requeued', 'Succeeded', 'Unfinished'] as const;
 

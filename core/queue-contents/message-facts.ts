@@ -1,4 +1,4 @@
-import { cutText } from '../base/cut-text.ts';
+import { shorten } from '../base/cut-text.ts';
 import { fieldsOf, stringOf } from '../base/json-fields.ts';
 import { decodeTaskMessage, type Inflate } from '../celery/decode-task-message.ts';
 import { taskIn } from '../celery/large-value.ts';
@@ -59,8 +59,4 @@ function argumentsOf(
 function beforeOf(value: unknown): MessageFacts['before'] {
   const [count, firstTime] = Array.isArray(value) ? (value as unknown[]) : [];
   return typeof count === 'number' && typeof firstTime === 'string' ? { count, firstTime } : undefined;
-}
-
-function shorten(text: string, characters: number): string {
-  return text.length <= characters ? text : `${cutText(text, characters)}…`;
 }

@@ -1,4 +1,4 @@
-import { cutText } from '../base/cut-text.ts';
+import { shorten } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { isoOf } from '../base/iso-date.ts';
 import { decodeResultMeta, exceptionText, statusOf, type StoredResult } from '../celery/result-meta.ts';
@@ -57,10 +57,6 @@ function outcomeOf(result: StoredResult, most: number): Partial<TaskResultFields
       worker,
     }),
   };
-}
-
-function shorten(text: string, characters: number): string {
-  return text.length <= characters ? text : `${cutText(text, characters)}…`;
 }
 
 function timeOf(ms: number): string {

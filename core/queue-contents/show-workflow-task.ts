@@ -1,4 +1,4 @@
-import { cutText } from '../base/cut-text.ts';
+import { shorten } from '../base/cut-text.ts';
 import { defined } from '../base/defined.ts';
 import { durationText } from '../base/duration-text.ts';
 import { isoOf, msOf } from '../base/iso-date.ts';
@@ -116,10 +116,6 @@ function wholeOutcomeOf(
   const result = stored?.status === 'SUCCESS' ? stored.resultText : undefined;
   const cut = (text: string | undefined): string | undefined => text && shorten(text, mostCharacters);
   return defined({ result: cut(result), traceback: cut(traceback) });
-}
-
-function shorten(text: string, characters: number): string {
-  return text.length <= characters ? text : `${cutText(text, characters)}…`;
 }
 
 export const workflowTaskColumns: readonly Column<WorkflowTask>[] = [

@@ -81,6 +81,11 @@ export class BrokerKeys {
     return `${this.traffic}:direct:${queue}`;
   }
 
+  /** How many messages workers have taken so far, by queue. */
+  get taken(): string {
+    return `${this.traffic}:taken`;
+  }
+
   /** The names of all Celery workers' books (`CeleryBook`), each with what its worker says of itself. */
   get books(): string {
     return `${this.#prefix}arp:books`;

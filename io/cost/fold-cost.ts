@@ -1,5 +1,4 @@
 import { keptLimits } from '#core/attempts/fold/kept-limits.ts';
-import { chunksOf } from '#core/base/chunks.ts';
 import { bookIdle, withSight, type IdleBooks } from '#core/cost/book-idle.ts';
 import { bookWork, type Books, type PodWork } from '#core/cost/book-work.ts';
 import { addPoolUse, Charges, emptyPoolUse } from '#core/cost/charges.ts';
@@ -118,5 +117,8 @@ async function addToPools({ kept }: CostSurroundings, { charges, nowMs, writes }
 }
 
 function inParts(command: string, key: string, words: readonly ScriptArgument[]): readonly Write[] {
-  return chunksOf(words, wordsAtOnce).map((part) => [command, key, ...part]);
+  const parts: Write[] = [];
+  for (let at = 0; at < words.length; at += wordsAtOnce)
+    parts.push([command, key, ...words.slice(at, at + wordsAtOnce)]);
+  return parts;
 }

@@ -1,5 +1,4 @@
 import type { Redis } from 'ioredis';
-import { chunksOf } from '#core/base/chunks.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { addPoolUse, emptyPoolUse, type PoolUse } from '#core/cost/charges.ts';
 import { isAccount, type PodAccount } from '#core/cost/pod-account.ts';
@@ -70,11 +69,11 @@ export class KeptCosts {
   ): Promise<Map<string, Value>> {
     const fields = wanted ?? (await answered(this.#client.hkeys(key)));
     const values = new Map<string, Value>();
-    for (const part of chunksOf(fields, fieldsAtOnce)) {
-      const texts = await answered(this.#client.hmget(key, ...part));
+    for (let from = 0; from < fields.length; from += fieldsAtOnce) {
+      const texts = await answered(this.#client.hmget(key, ...fields.slice(from, from + fieldsAtOnce)));
       texts.forEach((text, at) => {
         const value = text === null ? undefined : decode(text);
-        if (value !== undefined) values.set(part[at] ?? '', value);
+        if (value !== undefined) values.set(fields[from + at] ?? '', value);
       });
     }
     return values;

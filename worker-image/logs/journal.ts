@@ -84,7 +84,10 @@ function entriesIn(path: string): readonly Entry[] {
     const bytes = readFileSync(path);
     // An entry may go on at the start of the file.
     const text = Buffer.concat([bytes, bytes.subarray(0, Math.max(0, bytes.indexOf('\n')))]).toString();
-    return text.split('\n').map((line) => jsonIn(line)).filter(isEntry);
+    return text
+      .split('\n')
+      .map((line) => jsonIn(line))
+      .filter(isEntry);
   } catch {
     return [];
   }

@@ -2,7 +2,7 @@ import { durationText } from '#core/base/duration-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { rowText, type GraphElement } from '#core/canvas/graph-element.ts';
 import { cacheWords } from '#core/cache/cache-words.ts';
-import { treeRows, type TreeRow } from '../../graph/tree-rows.ts';
+import { fittingRows, type TreeRow } from '../../graph/tree-rows.ts';
 import { markOf } from '../../show/shown-state.ts';
 import type { Terminal } from '../../show/terminal.ts';
 import type { SeenElement, SeenElements } from './element-states.ts';
@@ -14,13 +14,12 @@ export interface TreeLook {
   readonly mostLines: number;
 }
 
-const widths = [64, 32, 16, 8, 4, 2, 1];
 const widestLabel = 56;
 const urgency: Readonly<Record<string, number>> = { Failed: 4, Lost: 4, Running: 3, Retrying: 3, Queued: 2, Held: 1 };
 
 /** The canvas as a tree, with the state of each element in words. */
 export function runTree(graph: GraphElement, seen: SeenElements, { style, mostLines }: TreeLook): readonly string[] {
-  const rows = fittingRows(graph, seen, mostLines);
+  const rows = fittingRows(graph, mostLines, ({ path }) => urgency[seen.get(path)?.state ?? ''] ?? 0);
   const labels = rows.map(labelOf);
   const width = Math.min(widestLabel, Math.max(...labels.map(({ length }) => length)));
   const [slow, causes] = [slowest(graph, seen), skipCauses(graph, seen)];
@@ -40,16 +39,6 @@ export function runTree(graph: GraphElement, seen: SeenElements, { style, mostLi
 
 function labelOf({ lead, element, hidden = 0 }: TreeRow): string {
   return element === undefined ? `${lead}… ${hidden} more` : `${lead}  ${rowText({ ...element, details: [] })}`;
-}
-
-function fittingRows(graph: GraphElement, seen: SeenElements, most: number): readonly TreeRow[] {
-  const mattersMore = ({ path }: GraphElement): number => urgency[seen.get(path)?.state ?? ''] ?? 0;
-  let rows: readonly TreeRow[] = [];
-  for (const mostChildren of widths) {
-    rows = treeRows(graph, { mostChildren, mattersMore });
-    if (rows.length <= most) break;
-  }
-  return rows;
 }
 
 /** What a person needs beside the word of the state. */

@@ -1,4 +1,3 @@
-import { chunksOf } from '../../base/chunks.ts';
 import { countingSteps, stepStart } from './kept-limits.ts';
 import { packAttempts, type EndedAttempt } from './recorded-attempt.ts';
 import { countIn, emptyTally, type Tally } from './tally.ts';
@@ -47,7 +46,8 @@ export interface RingEntry {
 export function ringEntriesOf(attempts: readonly EndedAttempt[]): readonly RingEntry[] {
   const entries: RingEntry[] = [];
   for (const close of Map.groupBy(attempts, ({ endedAtMs }) => stepStart(endedAtMs, entrySpanMs)).values()) {
-    for (const part of chunksOf(close, attemptsInEntry)) {
+    for (let at = 0; at < close.length; at += attemptsInEntry) {
+      const part = close.slice(at, at + attemptsInEntry);
       entries.push({ atMs: Math.max(...part.map(({ endedAtMs }) => endedAtMs)), text: packAttempts(part) });
     }
   }

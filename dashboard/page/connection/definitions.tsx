@@ -4,11 +4,10 @@ import type { TemplateSeen } from '#core/why/why-template.ts';
 import { askEach } from './every-namespace.ts';
 import { useNamespaces } from './namespace.ts';
 import { asProblem } from './problem.ts';
-import { listPath, readPage } from './request.ts';
+import { listPath, readAll } from './request.ts';
 import { useRemote } from './use-remote.ts';
 
 const RENEW_MS = 10_000;
-const PAGE_SIZE = 500;
 
 /** The schedules and templates of the namespaces that lists show. The stream has no rows of them. */
 export interface Definitions {
@@ -59,16 +58,4 @@ async function readKind<Item>(plural: string, namespaces: readonly string[], sig
       answer.status === 'rejected' ? [`${namespaces[at] ?? ''} (${asProblem(answer.reason).message})`] : [],
     ),
   };
-}
-
-async function readAll<Item>(path: string, signal: AbortSignal): Promise<readonly Item[]> {
-  const items: Item[] = [];
-  let next = '';
-  do {
-    const query = new URLSearchParams({ limit: String(PAGE_SIZE), continue: next }).toString();
-    const page = await readPage<Item>(`${path}?${query}`, signal);
-    items.push(...page.items);
-    next = page.next;
-  } while (next !== '');
-  return items;
 }

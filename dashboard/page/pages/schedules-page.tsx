@@ -4,7 +4,7 @@ import { ActionButtons } from '../actions/action-buttons.tsx';
 import { startAction, suspendAction } from '../actions/schedule-actions.ts';
 import { addressOf } from '../address/routes.ts';
 import { useNamespaces } from '../connection/namespace.ts';
-import { listPath, parseExactly, readPage } from '../connection/request.ts';
+import { listPath, parseExactly, readAll } from '../connection/request.ts';
 import { useMayChange } from '../connection/session.ts';
 import { useRemote } from '../connection/use-remote.ts';
 import { Ago } from '../parts/ago.tsx';
@@ -15,7 +15,6 @@ import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
 import { spaced } from '../text/state-signs.ts';
 
 const RENEW_MS = 5_000;
-const PAGE_SIZE = 500;
 const COMMAND = 'kubectl get acwf -A';
 
 const columnsWith = (reload: () => void): readonly Column<CronWorkflow>[] => [
@@ -82,16 +81,8 @@ function remarksOf({ status = {} }: CronWorkflow): string {
   ].join(' · ');
 }
 
-async function readSchedules(namespace: string, signal: AbortSignal): Promise<readonly CronWorkflow[]> {
-  const schedules: CronWorkflow[] = [];
-  let next = '';
-  do {
-    const query = new URLSearchParams({ limit: String(PAGE_SIZE), continue: next }).toString();
-    const page = await readPage<CronWorkflow>(`${listPath('cronworkflows', namespace)}?${query}`, signal, parseExactly);
-    schedules.push(...page.items);
-    next = page.next;
-  } while (next !== '');
-  return schedules;
+function readSchedules(namespace: string, signal: AbortSignal): Promise<readonly CronWorkflow[]> {
+  return readAll(listPath('cronworkflows', namespace), signal, parseExactly);
 }
 
 /** Every CronWorkflow with its next and its last run. */

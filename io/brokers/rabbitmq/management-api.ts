@@ -5,9 +5,10 @@ import { limits } from '#core/base/limits.ts';
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { ManagementAddress } from '#core/connection/management-address.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
+import { readBody } from '../../http-body.ts';
 import { AddressNotAllowed, guardedLookup, type Guard } from '../../redis/guarded-connector.ts';
 import { trusting } from '../../trusted-authorities.ts';
-import { connectFailures, firstErrorText } from '../../server-failure.ts';
+import { describeConnectFailure } from '../../server-failure.ts';
 import type { QueueSettings } from './queue-settings.ts';
 
 const ANSWER_WITHIN_MS = 5_000;
@@ -72,12 +73,12 @@ async function read(options: ManagementOptions, path: string): Promise<unknown> 
   const { address } = options;
   try {
     const response = await send(options, path);
-    const text = await textOf(response);
+    const text = (await readBody(response, limits.replyBytes, () => new Error('its answer is too long'))).toString();
     if (response.statusCode === 200) return JSON.parse(text) as unknown;
     throw new ManagementUnavailable(refusalOf(address, response.statusCode ?? 0));
   } catch (error) {
     if (error instanceof ManagementUnavailable) throw error;
-    throw new ManagementUnavailable(describe(address, error), { cause: error });
+    throw new ManagementUnavailable(describeConnectFailure(address, error, at), { cause: error });
   }
 }
 
@@ -98,28 +99,10 @@ function send({ address, broker, ca, guard = {} }: ManagementOptions, path: stri
   });
 }
 
-async function textOf(response: IncomingMessage): Promise<string> {
-  const parts: Buffer[] = [];
-  let bytes = 0;
-  for await (const part of response as AsyncIterable<Buffer>) {
-    bytes += part.length;
-    if (bytes > limits.replyBytes) throw new Error('its answer is too long');
-    parts.push(part);
-  }
-  return Buffer.concat(parts).toString('utf8');
-}
-
 function refusalOf(address: ManagementAddress, status: number): string {
   if (status === 401 || status === 403)
     return `${at(address)} refuses the account: give it the tag management (rabbitmqctl set_user_tags), or name another one in the URL`;
   return `${at(address)} answers with the status ${status}: is the URL right, and the plugin rabbitmq_management on?`;
-}
-
-function describe(address: ManagementAddress, error: unknown): string {
-  const said = firstErrorText(error);
-  const { code = '', name = '' } = error as { readonly code?: string; readonly name?: string };
-  const row = connectFailures(at).find(({ fits }) => fits.test(`${code} ${name} ${said}`));
-  return row?.says(address, said) ?? `${at(address)} does not answer: ${said}`;
 }
 
 function at({ host, port }: ManagementAddress): string {

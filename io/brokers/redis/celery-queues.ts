@@ -62,7 +62,7 @@ export class CeleryQueues {
 
 function queuesIn(about: string): readonly string[] {
   const { queues } = fieldsOf(jsonIn(about));
-    return Array.isArray(queues) ? queues.filter((queue) => typeof queue === 'string') : [];
+  return Array.isArray(queues) ? queues.filter((queue) => typeof queue === 'string') : [];
 }
 
 /** Whether an exchange passes messages with this routing key to the queue, by a binding as kombu stores it. */

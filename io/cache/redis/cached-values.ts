@@ -43,8 +43,7 @@ export class CachedValues {
     const stale = new Set(all.length === 0 ? [] : await staleAmong(all));
     for (const { keys, users } of parts) {
       const gone = users.filter((run) => stale.has(run));
-      for (const part of chunksOf(gone, runsPerCall))
-        await dropUsersScript.run(this.#redis, keys, part);
+      for (const part of chunksOf(gone, runsPerCall)) await dropUsersScript.run(this.#redis, keys, part);
     }
   }
 

@@ -33,7 +33,9 @@ export async function readHeld(
   queues: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {
   const replies = await Promise.all(
-    chunksOf(queues, queuesPerCall).map((chunk) => ledgerScript.run(results, [], [prefix, ...chunk]) as Promise<number[]>),
+    chunksOf(queues, queuesPerCall).map(
+      (chunk) => ledgerScript.run(results, [], [prefix, ...chunk]) as Promise<number[]>,
+    ),
   );
   const held = replies.flat();
   return new Map(queues.map((queue, at) => [queue, held[at] ?? 0]));

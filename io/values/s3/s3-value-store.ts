@@ -9,8 +9,9 @@ import { limits } from '#core/base/limits.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 import type { ObjectStoreAccount, ObjectStoreAddress } from '#core/connection/value-address.ts';
 import { judgeStoreError } from '#core/connection/value-store-refusals.ts';
+import { readBody } from '../../http-body.ts';
 import { AddressNotAllowed, guardedLookup, type Guard } from '../../redis/guarded-connector.ts';
-import { connectFailures, firstErrorText } from '../../server-failure.ts';
+import { describeConnectFailure } from '../../server-failure.ts';
 import { trusting } from '../../trusted-authorities.ts';
 import { pathOf, ValueStoreFailure, type ValuePlace, type ValueStore } from '../value-store.ts';
 import { TemporaryKeys, type Keys } from './temporary-keys.ts';
@@ -107,8 +108,7 @@ export class S3ValueStore implements ValueStore {
     do {
       page = await this.#list(`${run}/`, page?.next);
       const { names } = page;
-      for (const part of chunksOf(names, DELETED_AT_ONCE))
-        await Promise.all(part.map((name) => this.#remove(name)));
+      for (const part of chunksOf(names, DELETED_AT_ONCE)) await Promise.all(part.map((name) => this.#remove(name)));
     } while (page.next !== undefined);
   }
 
@@ -144,7 +144,7 @@ export class S3ValueStore implements ValueStore {
     try {
       return await this.#send(ask, keys);
     } catch (error) {
-      throw new ValueStoreFailure(describe(this.#options.address, error), { cause: error });
+      throw new ValueStoreFailure(describeConnectFailure(this.#options.address, error, at), { cause: error });
     }
   }
 
@@ -204,15 +204,8 @@ function answerOf(url: URL, settings: RequestOptions, body: Buffer | undefined):
   });
 }
 
-async function bodyOf(response: IncomingMessage): Promise<Buffer> {
-  const parts: Buffer[] = [];
-  let bytes = 0;
-  for await (const part of response as AsyncIterable<Buffer>) {
-    bytes += part.length;
-    if (bytes > limits.largeValueBytes) throw new Error('its answer is too long');
-    parts.push(part);
-  }
-  return Buffer.concat(parts);
+function bodyOf(response: IncomingMessage): Promise<Buffer> {
+  return readBody(response, limits.largeValueBytes, () => new Error('its answer is too long'));
 }
 
 function codeOf({ body }: Answer): string | undefined {
@@ -221,13 +214,6 @@ function codeOf({ body }: Answer): string | undefined {
 
 function joined(prefix: string, name: string): string {
   return prefix === '' ? name : `${prefix}/${name}`;
-}
-
-function describe(address: ObjectStoreAddress, error: unknown): string {
-  const said = firstErrorText(error);
-  const { code = '', name = '' } = error as { readonly code?: string; readonly name?: string };
-  const row = connectFailures(at).find(({ fits }) => fits.test(`${code} ${name} ${said}`));
-  return row?.says(address, said) ?? `${at(address)} does not answer: ${said}`;
 }
 
 function at({ host, port }: Pick<ObjectStoreAddress, 'host' | 'port'>): string {

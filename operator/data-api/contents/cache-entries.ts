@@ -7,6 +7,7 @@ import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 import { resultsPlaceOf } from '../../connections/connection-state.ts';
 import { cacheStoreOf } from '../../engines/cache-on-redis.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
+import { invalidToken } from '../serving/continue-token.ts';
 import type { QueueDoor } from './queue-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
@@ -39,7 +40,7 @@ export class CacheEntries implements ServedResource<ShownEntry> {
   async list(selection: Selection): Promise<Page<ShownEntry>> {
     const { namespace, limit = MOST, after = ' 0' } = selection;
     const [, first = '', begin] = /^(\S*) (\d+)$/.exec(after) ?? [];
-    if (begin === undefined) throw new ApiFailure('BadRequest', 'continue is no text that this API returned');
+    if (begin === undefined) throw invalidToken();
     const [items, warnings]: [ShownEntry[], string[]] = [[], []];
     const places = await this.#placesIn(namespace, warnings);
     for (const place of places.filter(({ name }) => name >= first)) {

@@ -22,6 +22,7 @@ import { abridged } from '#io/objectless/objectless-text.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
 import { sentCanvasOf } from '../../controllers/canvas/canvas-workflow.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
+import { invalidToken } from '../serving/continue-token.ts';
 import type { ObjectlessDoor, ObjectlessPlace } from './objectless-door.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 
@@ -199,7 +200,6 @@ function textOf({ key, atMs, name }: Mark): string {
 
 function markIn(text: string): Mark {
   const [, key, atMs, name] = /^(\d\/[^/]+\/[^/]+)\/([\d.]+)\/([^/]+)$/.exec(text) ?? [];
-  if (key === undefined || name === undefined)
-    throw new ApiFailure('BadRequest', 'continue is no text that this API returned');
+  if (key === undefined || name === undefined) throw invalidToken();
   return { key, atMs: Number(atMs), name };
 }

@@ -3,6 +3,7 @@ import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import { isSelected, type Requirement } from '#core/queue-contents/selector.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
+import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
 import type { OpenQueue, QueueDoor } from './queue-door.ts';
 import type { Page, Selection } from './served-resource.ts';
 
@@ -34,7 +35,7 @@ export async function pageOfEntries<Item extends ApiObject>(
   await door.visit(queues, warnings, async (queue, taskQueue) => {
     const start = after?.queue === keyOf(taskQueue) ? await resume(queue, after) : 0;
     const last = await collect(items, { queue, start }, { kind, selection });
-    if (last !== undefined) next = textOf({ queue: keyOf(taskQueue), ...last });
+    if (last !== undefined) next = encodeToken({ queue: keyOf(taskQueue), ...last } satisfies Place);
     return last !== undefined;
   });
   return { items, warnings, next };
@@ -90,17 +91,9 @@ function keyOf({ metadata: { namespace, name } }: TaskQueue): string {
   return `${namespace}/${name}`;
 }
 
-function textOf(place: Place): string {
-  return Buffer.from(JSON.stringify(place)).toString('base64url');
-}
-
 function placeIn(text: string | undefined): Place | undefined {
   if (text === undefined) return undefined;
-  try {
-    const { queue, passed, mark } = JSON.parse(Buffer.from(text, 'base64url').toString()) as Place;
-    if (typeof queue === 'string' && Number.isInteger(passed) && passed >= 0) return { queue, passed, mark };
-  } catch {
-    // Refused below, like any other text that is none of ours.
-  }
-  throw new ApiFailure('BadRequest', 'continue is no text that this API returned');
+  const { queue, passed, mark } = decodeToken(text) as Place;
+  if (typeof queue === 'string' && Number.isInteger(passed) && passed >= 0) return { queue, passed, mark };
+  throw invalidToken();
 }

@@ -4,6 +4,7 @@ import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { pastWorkflowSchema } from '#core/resources/queue-contents/past-workflow.ts';
 import type { PastRunKey } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
+import { invalidToken } from '../serving/continue-token.ts';
 import type { HistoryDoor } from './history-places.ts';
 import { findPastRun, pastRuns } from './past-runs.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
@@ -60,7 +61,6 @@ function textOf({ endedAtMs, uid }: PastRunKey): string {
 
 function keyIn(text: string): PastRunKey {
   const [, endedAtMs, uid] = /^(\d+)\.([0-9a-f-]+)$/.exec(text) ?? [];
-  if (endedAtMs === undefined || uid === undefined)
-    throw new ApiFailure('BadRequest', 'continue is no text that this API returned');
+  if (endedAtMs === undefined || uid === undefined) throw invalidToken();
   return { endedAtMs: Number(endedAtMs), uid };
 }

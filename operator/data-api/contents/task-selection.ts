@@ -1,6 +1,7 @@
 import type { TaskPlace } from '#core/queue-contents/find-tasks.ts';
 import type { Requirement } from '#core/queue-contents/selector.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
+import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
 import type { ObjectRef, Selection } from './served-resource.ts';
 
 /** What a list of tasks asks for. */
@@ -39,19 +40,15 @@ export function taskSelectionOf({ labels, fields: asked, after }: Selection): Ta
 }
 
 export function textOfPlace(place: AfterTask): string {
-  return Buffer.from(JSON.stringify(place)).toString('base64url');
+  return encodeToken(place);
 }
 
 function placeIn(text: string | undefined): AfterTask | undefined {
   if (text === undefined) return undefined;
-  try {
-    const { namespace, name, ...at } = JSON.parse(Buffer.from(text, 'base64url').toString()) as AfterTask;
-    const { pass, step, member } = at;
-    const isPlace = [pass, step, member].every((each) => Number.isSafeInteger(each) && each >= -1);
-    if (isPlace && typeof namespace === 'string' && typeof name === 'string')
-      return { namespace, name, pass, step, member };
-  } catch {
-    // Refused below, like any other text that is none of ours.
-  }
-  throw new ApiFailure('BadRequest', 'continue is no text that this API returned');
+  const { namespace, name, ...at } = decodeToken(text) as AfterTask;
+  const { pass, step, member } = at;
+  const isPlace = [pass, step, member].every((each) => Number.isSafeInteger(each) && each >= -1);
+  if (isPlace && typeof namespace === 'string' && typeof name === 'string')
+    return { namespace, name, pass, step, member };
+  throw invalidToken();
 }

@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Log } from '#core/base/log.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
+import { readBody } from '#io/http-body.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import { ResultStoreUnavailable } from '#io/results/result-store.ts';
 import { authenticate } from '../callers/authenticate.ts';
@@ -66,14 +67,8 @@ function failureOf(error: unknown): ApiFailure {
 }
 
 async function bodyOf(request: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of request as AsyncIterable<Buffer>) {
-    bytes += chunk.length;
-    if (bytes > MOST_BODY_BYTES) throw new ApiFailure('BadRequest', `the body has more than ${MOST_BODY_BYTES} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString();
+  const tooLong = (): Error => new ApiFailure('BadRequest', `the body has more than ${MOST_BODY_BYTES} bytes`);
+  return (await readBody(request, MOST_BODY_BYTES, tooLong)).toString();
 }
 
 /** Headers may hold nothing else. */

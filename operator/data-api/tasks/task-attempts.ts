@@ -14,7 +14,7 @@ import { taskAttemptSchema } from '#core/resources/queue-contents/task-attempt.t
 import { attemptRings, findTraceback, searchNames, searchRing } from '#io/attempts/find-attempts.ts';
 import type { ContentsOptions } from '../contents/dead-letters.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
-import { ApiFailure } from '../serving/api-failure.ts';
+import { invalidToken } from '../serving/continue-token.ts';
 import { attemptsOfPlace, isAttemptWanted } from './attempts-of-place.ts';
 import { askedIn, foundOrUnavailable, type RecordDoor, type RecordLocation } from './record-door.ts';
 
@@ -140,5 +140,5 @@ function inOrder(items: readonly TaskAttempt[]): readonly { readonly item: TaskA
 function orderIn(text: string | undefined): string {
   const order = Buffer.from(text ?? '', 'base64url').toString();
   if (text === undefined || /^[012] \d/.test(order)) return order;
-  throw new ApiFailure('BadRequest', 'continue is no text that this API returned');
+  throw invalidToken();
 }

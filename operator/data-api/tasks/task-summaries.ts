@@ -10,7 +10,6 @@ import {
   type TaskSummary,
 } from '#core/attempts/show/show-summary.ts';
 import { nameFor } from '#core/attempts/show/task-object.ts';
-import { chunksOf } from '#core/base/chunks.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskSummarySchema } from '#core/resources/queue-contents/task-summary.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
@@ -104,8 +103,8 @@ async function gather(
   }
   for (const { running } of (await kept.read('workers')).values())
     for (const { task } of running) if (isWanted(task, namespace)) factsOf(task).running += 1;
-  for (const part of chunksOf(steps, stepsAtOnce)) {
-    const adding = part.map(async (step) => {
+  for (let at = 0; at < steps.length; at += stepsAtOnce) {
+    const adding = steps.slice(at, at + stepsAtOnce).map(async (step) => {
       for (const [task, tally] of await kept.tallies(step, names)) {
         // A list needs only the sum.
         const [{ steps: sums }, startMs] = [factsOf(task), withSeries ? step.startMs : 0];

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ApiFailure } from '../serving/api-failure.ts';
+import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
 
 const count = z.int().min(0);
 const trail = z.object({
@@ -23,13 +23,11 @@ const tokenSchema = z.object({
 export type SearchToken = z.output<typeof tokenSchema>;
 
 export function tokenText(token: Readonly<Record<keyof SearchToken, unknown>>): string {
-  return Buffer.from(JSON.stringify(token)).toString('base64url');
+  return encodeToken(token);
 }
 
 export function tokenIn(text: string): SearchToken {
-  try {
-    return tokenSchema.parse(JSON.parse(Buffer.from(text, 'base64url').toString()));
-  } catch {
-    throw new ApiFailure('BadRequest', 'continue is no text that this API returned');
-  }
+  const token = tokenSchema.safeParse(decodeToken(text));
+  if (!token.success) throw invalidToken();
+  return token.data;
 }
