@@ -61,7 +61,7 @@ module.exports = {
     ),
     rule(
       'memory-never-knows-redis',
-      { path: '^io/[^/]+/memory/' },
+      { path: '^(io/[^/]+/memory|tools/simulation/stores)/' },
       { path: '^io/[^/]+/(redis|rabbitmq)/' },
       'A fake that leans on the real thing proves nothing.',
     ),

@@ -1,6 +1,14 @@
 import { elements, elementSpans, topLevelSpan } from '../base/json-span.ts';
 import type { JsonText } from '../base/json-text.ts';
-import { hasListParts, keptReferences, rangeKey, sliceText, type FoundReference, type Slice, type ValueReference } from './large-value.ts';
+import {
+  hasListParts,
+  keptReferences,
+  rangeKey,
+  sliceText,
+  type FoundReference,
+  type Slice,
+  type ValueReference,
+} from './large-value.ts';
 
 /*
  * A list by reference is an ordinary list in which two more kinds of reference stand for some of its items. They are

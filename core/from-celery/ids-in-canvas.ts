@@ -1,4 +1,4 @@
-import { fieldsOf } from '#core/base/json-fields.ts';
+import { fieldsOf } from '../base/json-fields.ts';
 import { parsePythonJson } from '../base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { stepTask } from './step-task.ts';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { maxRound } from '#core/base/task-id.ts';
 import type { apiVersion } from './api-group.ts';
-import { elementSchema, handlersMax, stepFields, type Element } from './element.ts';
+import { handlersMax, type Element, type stepFields } from './element.ts';
 import { objectName, positiveSpan, span } from './leaf.ts';
 import type { ObjectMetadata } from './object-metadata.ts';
 import { signatureSchema } from './signature.ts';
@@ -108,12 +108,6 @@ export const mutableSpecKeys: readonly string[] = [
   'deadline',
   'ttlAfterFinished',
 ];
-
-/** Keys of spec that never change. The admission policy is generated from this list. */
-export const frozenSpecKeys: readonly string[] = [
-  ...Object.keys(elementSchema.shape).filter((key) => !Object.hasOwn(stepFields, key)),
-  ...Object.keys(runFields),
-].filter((key) => !mutableSpecKeys.includes(key));
 
 /**
  * A Workflow's spec. Only `parseWorkflowSpec` creates this type, because the API server checks no more than two levels.

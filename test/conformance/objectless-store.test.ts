@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
-import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-store.ts';
 import {
   rememberedMs,
   type ObjectlessStore,
@@ -16,6 +15,7 @@ import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
 import { RecordWriter, resultKeysOf } from '#io/sent-canvases/redis/record-writer.ts';
 import { RedisStepClaims } from '#io/sent-canvases/redis/redis-step-claims.ts';
+import { MemoryObjectlessStore } from '../../tools/simulation/stores/memory-objectless-store.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { recordSuite, type RecordPlace } from './record-suite.ts';
 

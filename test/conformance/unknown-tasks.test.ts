@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Redis } from 'ioredis';
-import { MemoryInquiries } from '#io/brokers/memory/memory-inquiries.ts';
 import { answerWhereKnown, askWhereKnown } from '#io/brokers/redis/unknown-tasks.ts';
 import type { AnswerWhereKnown, PlaceAnswer, UnknownTask } from '#io/brokers/task-places.ts';
 import { claimDatabase } from '#io/redis/claim.ts';
 import type { AskedTask } from '#io/brokers/broker-depths.ts';
 import { readBrokerDepths } from '#io/brokers/redis/depths/read-depths.ts';
+import { MemoryInquiries } from '../../tools/simulation/stores/memory-inquiries.ts';
 import { startRedis, type RunningRedis } from '../support/redis.ts';
 import { redisClient } from '../support/run-stores.ts';
 

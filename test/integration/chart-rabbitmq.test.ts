@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parseConnection } from '#core/connection/connection.ts';
-import { probeAmqp } from '#io/brokers/rabbitmq/probe-amqp.ts';
+import { probeAmqp } from '../support/probe-amqp.ts';
 import { clientPrograms, controlPlaneBinary } from '../../tools/cluster/binary.ts';
 import { runCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';

@@ -57,119 +57,7 @@ export async function readPage<Item>(
   return { items, next: metadata?.continue ?? '' };
 }
 
-() => `const PAGE_SIZE = 500;
-
-/** Reads all pages of a list. */
-export async function readAll<Item>(
-  path: string,
-  signal: AbortSignal,
-  parse?: (text: string) => unknown,
-): Promise<readonly Item[]> {
-  const items: Item[] = [];
-  let next = '';
-  do {
-    const query = new URLSearchParams({ limit: String(PAGE_SIZE), continue: next }).toString();
-    const page = await readPage<Item>(\`\${path}?\${query}\`, signal, parse);
-    items.push(...page.items);
-    next = page.next;
-  } while (next !== '');
-  return items;
-}
-
-/** Changes an object by a JSON merge patch. */`;
-export async function patch(path: string, change: unknown): Promise<void> {
-  await request(path, {
-    method: 'PATCH',
-    headers: { 'content-type': 'application/merge-patch+json' },
-    body: JSON.stringify(change),
-  });
-}
-
-/** Resolves to the name of the new Workflow. */
-export async function createWorkflow(namespace: string, workflow: object): Promise<string> {
-  const response = await request(listPath('workflows', namespace), {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(workflow),
-  });
-  return ((await response.json()) as { metadata: { name: string } }).metadata.name;
-}
-
-const part = encodeURIComponent;
-
-/** The path of the objects of a kind, of the group `arpeggio.dev`, as the server passes it on to the Kubernetes API. */
-export function listPath(resource: string, namespace: string): string {
-  return `k8s/apis/arpeggio.dev/v1alpha1/namespaces/${part(namespace)}/${resource}`;
-}
-
-export function arpeggioPath(resource: string, namespace: string, name: string): string {
-  return `${listPath(resource, namespace)}/${part(name)}`;
-}
-
-/** The path of objects that the data API reads from the queues and runs. */
-export function dataPath(resource: string, namespace: string, name?: string): string {
-  const list = `k8s/apis/data.arpeggio.dev/v1alpha1/namespaces/${part(namespace)}/${resource}`;
-  return name === undefined ? list : `${list}/${part(name)}`;
-}rt { warningsIn } from '#core/base/http-warnings.ts';
-import { parseJson } from '#core/base/json-text.ts';
-import { Problem, problemOf } from './problem.ts';
-import { token } from './token.ts';
-
-/** Sends a request to the dashboard's server with the caller's token. Throws a Problem unless it succeeds. */
-export async function request(path: string, init: RequestInit = {}): Promise<Response> {
-  const headers = new Headers(init.headers);
-  if (token.get() !== '') headers.set('authorization', `Bearer ${token.get()}`);
-  const response = await fetch(path, { cache: 'no-store', credentials: 'same-origin', ...init, headers }).catch(
-    (error: unknown) => {
-      if (init.signal?.aborted === true) throw error;
-      throw new Problem('Unreachable', 'The dashboard cannot be reached. The page tries again by itself.');
-    },
-  );
-  if (!response.ok) throw problemOf(response.status, await response.text());
-  return response;
-}
-
-export async function readJson<Value>(path: string, signal?: AbortSignal): Promise<Value> {
-  const response = await request(path, signal === undefined ? {} : { signal });
-  return (await response.json()) as Value;
-}
-
-/** Like `readJson`, for an object whose numbers must keep their digits: it is shown as it is, or sent back. */
-export async function readExactly<Value>(path: string, signal?: AbortSignal): Promise<Value> {
-  return parseExactly(await (await request(path, signal === undefined ? {} : { signal })).text()) as Value;
-}
-
-export function parseExactly(text: string): unknown {
-  // Older browsers cannot keep the text of a number.
-  return 'rawJSON' in JSON ? parseJson(text) : JSON.parse(text);
-}
-
-export interface ItemPage<Item> {
-  readonly items: readonly Item[];
-  /** The `continue` of the next page, `''` if this is the last. */
-  readonly next: string;
-}
-
-/**
- * Reads a list of the data API. An empty one with a warning does not mean that there is nothing: the Redis of the queues is
- * away, say. Then it throws what the warning tells.
- */
-export async function readPage<Item>(
-  path: string,
-  signal: AbortSignal,
-  parse: (text: string) => unknown = JSON.parse,
-): Promise<ItemPage<Item>> {
-  const response = await request(path, { signal });
-  const { items, metadata } = parse(await response.text()) as {
-    items: readonly Item[];
-    metadata?: { continue?: string };
-  };
-  const [warning] = items.length === 0 ? warningsIn(response.headers.get('warning') ?? '') : [];
-  if (warning !== undefined) throw new Problem('Refused', warning);
-  return { items, next: metadata?.continue ?? '' };
-}
-
-() => `const PAGE_SIZE = 500;
+const PAGE_SIZE = 500;
 
 /** Reads all pages of a list. */
 export async function readAll<Item>(
@@ -188,7 +76,7 @@ export async function readAll<Item>(
   return items;
 }
 
-/** Changes an object by a JSON merge patch. */;
+/** Changes an object by a JSON merge patch. */
 export async function patch(path: string, change: unknown): Promise<void> {
   await request(path, {
     method: 'PATCH',

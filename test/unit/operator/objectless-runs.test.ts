@@ -2,14 +2,14 @@ import { randomUUID } from 'node:crypto';
 import { afterEach, expect, test } from 'vitest';
 import { objectlessAnnotation } from '#core/resources/objectless-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
-import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-store.ts';
-import { noObjectlessData } from '#io/objectless/memory/objectless-data.ts';
 import { processTimers } from '#io/process-timers.ts';
 import { Allowance } from '#operator/objectless/allowance.ts';
 import { LiveShelf } from '#operator/objectless/live-shelf.ts';
 import type { ObjectlessOptions } from '#operator/objectless/objectless-options.ts';
 import { ObjectlessRuns } from '#operator/objectless/objectless-runs.ts';
 import { newObjectlessUid, tagOf } from '#operator/objectless/objectless-uid.ts';
+import { MemoryObjectlessStore } from '../../../tools/simulation/stores/memory-objectless-store.ts';
+import { noObjectlessData } from '../../../tools/simulation/stores/objectless-data.ts';
 
 const queueIn = (namespace: string): TaskQueue =>
   ({

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { elementSchema, stepFields } from '#core/resources/element.ts';
 import { buildFrozenSpecExpression } from '#core/resources/frozen-spec.ts';
-import { frozenSpecKeys, mutableSpecKeys } from '#core/resources/workflow.ts';
+import { mutableSpecKeys, runFields } from '#core/resources/workflow.ts';
 import { buildGeneratedFiles } from '../../../scripts/generated/files.ts';
 
 describe('the expression that freezes a spec', () => {
@@ -21,7 +22,9 @@ describe('the expression that freezes a spec', () => {
   });
 
   test('covers every key that a spec has', () => {
-    expect([...frozenSpecKeys].sort()).toEqual([
+    const ofRoot = Object.keys(elementSchema.shape).filter((key) => !Object.hasOwn(stepFields, key));
+    const frozen = [...ofRoot, ...Object.keys(runFields)].filter((key) => !mutableSpecKeys.includes(key));
+    expect(frozen.sort()).toEqual([
       'args',
       'binary',
       'cache',

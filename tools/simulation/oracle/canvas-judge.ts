@@ -6,20 +6,20 @@ import { stepIdOf } from '#core/celery/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
 import type { ClaimVerdict } from '#core/sent-canvases/step-claim.ts';
-import type { RecordEntry } from '#io/sent-canvases/memory/record-data.ts';
+import type { RecordEntry } from '../stores/record-data.ts';
 import type { BodyEnd } from '../actors/run-message.ts';
 import type { SentSurroundings } from '../actors/worker-surroundings.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import type { Publisher } from '../servers/fake-redis.ts';
-import { anyFault, hindering } from './aftermath.ts';
-import { drivenRun, strikingDrivenRuns } from './coverage.ts';
-import { SentTimes } from './sent-times.ts';
-import { Violation } from './violation.ts';
 import type { StoredObject } from '../servers/object-rules.ts';
 import type { Surroundings } from '../surroundings.ts';
 import type { CanvasCase, Pushed } from '../sent/canvas-case.ts';
 import { valueOf } from '../sent/sent-canvas.ts';
 import { neverMs, type SentSwarm } from '../sent/sent-swarm.ts';
+import { anyFault, hindering } from './aftermath.ts';
+import { drivenRun, strikingDrivenRuns } from './coverage.ts';
+import { SentTimes } from './sent-times.ts';
+import { Violation } from './violation.ts';
 
 const ends: ReadonlySet<string | undefined> = new Set(['SUCCESS', 'FAILURE', 'REVOKED']);
 

@@ -1,8 +1,8 @@
 import type { CanvasBroker, WaitingMessage } from '#io/brokers/canvas-broker.ts';
-import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-store.ts';
 import type { ObjectlessStore } from '#io/objectless/objectless-store.ts';
-import { MemoryRecordStore } from '#io/sent-canvases/memory/memory-record-store.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
+import { MemoryObjectlessStore } from '../stores/memory-objectless-store.ts';
+import { MemoryRecordStore } from '../stores/memory-record-store.ts';
 import type { Link } from '../kernel/link.ts';
 import { canvasQueue } from '../queues.ts';
 import type { FakeRedis } from '../servers/fake-redis.ts';

@@ -1,7 +1,7 @@
 // Bugs in the claims of worker-driven runs, and in their takeover by the engine.
-import { MemoryRecordStore } from '#io/sent-canvases/memory/memory-record-store.ts';
 import type { RunPorts } from '#operator/runs/ports/run-ports.ts';
 import { RunInspector } from '#operator/sent-canvases/run-inspector.ts';
+import { MemoryRecordStore } from '../stores/memory-record-store.ts';
 import type { PlantedBug } from '../planted-bug.ts';
 import { replaced } from '../replaced.ts';
 import { drivenWorlds } from './aimed-faults.ts';

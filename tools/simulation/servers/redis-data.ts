@@ -1,12 +1,12 @@
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import type { Destination } from '#core/workflow/state/destination.ts';
 import type { Publication } from '#io/brokers/broker.ts';
-import { MemoryInquiries } from '#io/brokers/memory/memory-inquiries.ts';
 import type { NewPastRun } from '#io/history/redis/redis-history.ts';
-import { MemoryObjectlessStore } from '#io/objectless/memory/memory-objectless-store.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { MemoryJoinBooks } from '#io/values/memory/memory-join-books.ts';
+import { MemoryInquiries } from '../stores/memory-inquiries.ts';
+import { MemoryObjectlessStore } from '../stores/memory-objectless-store.ts';
 import { FakeChords } from './fake-chords.ts';
 import { FakeResults } from './fake-results.ts';
 import { WatchedBroker } from './watched-broker.ts';

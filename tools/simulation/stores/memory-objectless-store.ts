@@ -1,7 +1,5 @@
 import { run48Of } from '#core/base/task-id.ts';
 import type { ObjectlessRun } from '#core/resources/objectless-run.ts';
-import { MemoryRecordStore, type RecordSurroundings } from '../../sent-canvases/memory/memory-record-store.ts';
-import { findEntry, removeEntry } from '../../sent-canvases/memory/record-data.ts';
 import {
   droppedAtOnce,
   endShelfOf,
@@ -14,9 +12,11 @@ import {
   type Shelf,
   type ShelfBounds,
   type ShelvedRun,
-} from '../objectless-store.ts';
-import { oldestFirst, type ObjectlessRequest, type ShelfPage } from '../run-queries.ts';
-import { headText, parseRun, specText } from '../objectless-text.ts';
+} from '#io/objectless/objectless-store.ts';
+import { oldestFirst, type ObjectlessRequest, type ShelfPage } from '#io/objectless/run-queries.ts';
+import { headText, parseRun, specText } from '#io/objectless/objectless-text.ts';
+import { MemoryRecordStore, type RecordSurroundings } from './memory-record-store.ts';
+import { findEntry, removeEntry } from './record-data.ts';
 import { noObjectlessData, type Entry } from './objectless-data.ts';
 
 /** Keeps runs without an object in memory. Replacing `data` is a loss of data. */

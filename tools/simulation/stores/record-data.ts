@@ -1,7 +1,7 @@
 // What the in-memory store has of worker-driven runs. `../redis/records.lua` describes the same data in Redis.
 import { run48Of } from '#core/base/task-id.ts';
 import type { RunRecord } from '#core/sent-canvases/run-record.ts';
-import type { BacklogEntry, StoredRule } from '../record-store.ts';
+import type { BacklogEntry, StoredRule } from '#io/sent-canvases/record-store.ts';
 
 export interface RecordEntry {
   /** Each change replaces it, so a reader may keep it. */

@@ -1,5 +1,5 @@
-import { noRecordData, type RecordData } from '../../sent-canvases/memory/record-data.ts';
-import type { Asked, Shelf } from '../objectless-store.ts';
+import type { Asked, Shelf } from '#io/objectless/objectless-store.ts';
+import { noRecordData, type RecordData } from './record-data.ts';
 
 export interface Entry {
   readonly name: string;

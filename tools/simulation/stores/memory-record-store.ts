@@ -4,11 +4,18 @@ import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { statusOf } from '#core/celery/result-meta.ts';
 import { isComplete, type RunRecord } from '#core/sent-canvases/run-record.ts';
 import type { ClaimVerdict, StepClaim } from '#core/sent-canvases/step-claim.ts';
-import type { ObjectlessData } from '../../objectless/memory/objectless-data.ts';
-import { oldestFirst, type ObjectlessRequest, type ShelfMark } from '../../objectless/run-queries.ts';
-import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '../record-store.ts';
-import type { AddVerdict, BacklogEntry, FinishedRun, NewRecord, Poll, PollRequest } from '../record-store.ts';
-import type { RecordStore, StepClaims } from '../record-store.ts';
+import { oldestFirst, type ObjectlessRequest, type ShelfMark } from '#io/objectless/run-queries.ts';
+import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '#io/sent-canvases/record-store.ts';
+import type {
+  AddVerdict,
+  BacklogEntry,
+  FinishedRun,
+  NewRecord,
+  Poll,
+  PollRequest,
+} from '#io/sent-canvases/record-store.ts';
+import type { RecordStore, StepClaims } from '#io/sent-canvases/record-store.ts';
+import type { ObjectlessData } from './objectless-data.ts';
 import { findEntry, removeEntry, type RecordData, type RecordEntry } from './record-data.ts';
 
 /** The other contents of the same Redis. */

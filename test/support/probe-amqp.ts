@@ -1,6 +1,6 @@
-import { describeAmqpFailure, type AmqpFailure } from './amqp-failure.ts';
-import { closeAmqp } from './close-amqp.ts';
-import { dial, type DialOptions } from './dial.ts';
+import { describeAmqpFailure, type AmqpFailure } from '#io/brokers/rabbitmq/amqp-failure.ts';
+import { closeAmqp } from '#io/brokers/rabbitmq/close-amqp.ts';
+import { dial, type DialOptions } from '#io/brokers/rabbitmq/dial.ts';
 
 /** Connects once. Resolves to what is wrong with the server, the account or the virtual host; undefined for nothing. */
 export async function probeAmqp(options: DialOptions): Promise<AmqpFailure | undefined> {

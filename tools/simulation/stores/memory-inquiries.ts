@@ -1,4 +1,4 @@
-import type { PlaceAnswer, TaskAnswer, UnknownTask } from '../task-places.ts';
+import type { PlaceAnswer, TaskAnswer, UnknownTask } from '#io/brokers/task-places.ts';
 
 /** How long questions are kept. */
 const ASKED_MS = 30_000;
