@@ -32,6 +32,7 @@ from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
 from .eta_schedule.entries import EntriesOnRedis
 from .eta_schedule.remote_control import RemoteControl
 from .full_redis import refused_calls
+from .full_redis.time_limits import apply_with_gevent_limit
 from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
 from .message_origin import note_origin
@@ -196,9 +197,10 @@ def _for_changing_servers(parts: WorkerParts) -> Iterator[Replacement]:
 
 def _for_a_full_redis(parts: WorkerParts) -> Iterator[Replacement]:
     full = parts.full_redis
-    yield wrap('redis.client:Redis.execute_command', refused_calls.execute_command)
+    find = full.find_handler
+    yield wrap('redis.client:Redis.execute_command', functools.partial(refused_calls.execute_command, find))
     yield wrap('redis.client:Redis.register_script', refused_calls.remember_script)
-    yield wrap('redis.client:Pipeline.execute', refused_calls.execute_transaction)
+    yield wrap('redis.client:Pipeline.execute', functools.partial(refused_calls.execute_transaction, find))
     for name in ('RedisBackend', 'SentinelBackend'):
         yield wrap(f'celery.backends.redis:{name}._get_pool', full.pool_of_backend)
     for name in () if parts.servers.is_rabbitmq else ('Channel', 'SentinelChannel'):
@@ -206,6 +208,9 @@ def _for_a_full_redis(parts: WorkerParts) -> Iterator[Replacement]:
     if parts.pod.pool_type == 'prefork':
         yield wrap('celery.concurrency.asynpool:AsynPool._on_soft_timeout', full.waits.on_soft_timeout)
         yield wrap('celery.concurrency.asynpool:AsynPool._on_hard_timeout', full.waits.on_hard_timeout)
+        yield wrap('billiard.pool:TimeoutHandler.handle_timeouts', full.waits.handle_timeouts)
+    if parts.pod.pool_type == 'gevent':
+        yield wrap('celery.concurrency.gevent:apply_timeout', apply_with_gevent_limit)
 
 
 def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:

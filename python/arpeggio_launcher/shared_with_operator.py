@@ -2487,11 +2487,13 @@ local function noteCopyBegun(message)
 end
 local DOUBTED_SECONDS, ACKNOWLEDGED_SECONDS = '86400', '10'
 local COMPARED_NAMESAKES = 8
+local MAX_BYTES_WHEN_FULL = 256 * 1024
 local SHUT = {verdict = 'Shut', againMs = 250}
 local queue = request.queue
 local rule = redis.call('HGET', prefix .. 'arp:traffic', queue)
 local function noteOf(name) return prefix .. 'arp:parked:' .. name end
-local isFull = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
+local isRefused = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
+local isShut = isRefused and not (isRedisFull(noteOf('')) and useReserve(noteOf(''), 0.5))
 for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', noteOf(name), ACKNOWLEDGED_SECONDS) end
 for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', noteOf(name), '', 'EX', DOUBTED_SECONDS) end
 local lines = openLines(prefix, queue, rule, serverTime())
@@ -2509,7 +2511,7 @@ local function endingOf(rank) return rank > 0 and '\6\22' .. math.min(rank, 9) o
 local endings = {}
 for rank = 0, 9 do endings[rank + 1] = endingOf(rank) end
 lines.tend(endings)
-if request.maxPriority and not isFull then lines.state.maxPriority = request.maxPriority end
+if request.maxPriority and not isShut then lines.state.maxPriority = request.maxPriority end
 local wish = cjson.decode(redis.call('HGET', prefix .. 'arp:wishes', queue) or '{}')
 local maxPriority = wish.maxPriority or tonumber((wish.arguments or {})['x-max-priority']) or lines.state.maxPriority
 local function isParkedAs(entry, message, text)
@@ -2549,14 +2551,15 @@ end
 local answers, hasParked = {}, false
 for at, message in ipairs(request.messages) do
   message.tag, message.queue = string.match(message.call, '^(.*)#'), queue
-  answers[at] = (isFull or not (request.exceeds or lines.hasRoom())) and SHUT or refusalOf(message, ARGV[at + 2])
+  answers[at] = (isShut or not (request.exceeds or lines.hasRoom())) and SHUT or refusalOf(message, ARGV[at + 2])
   if not answers[at] then
     park(message, ARGV[at + 2])
     answers[at], hasParked = {verdict = 'Parked'}, true
   end
 end
 if hasParked then ring(prefix .. 'arp:bell:' .. queue) end
-local room = (isFull or lines.hasWorkLeft) and 0 or lines.room()
+local room = (isShut or lines.hasWorkLeft) and 0 or lines.room()
+if isRefused then room = math.min(room, math.max(0, MAX_BYTES_WHEN_FULL - lines.state.bytes)) end
 local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and isAlone}
 lines.close()
 return cjson.encode(reading)

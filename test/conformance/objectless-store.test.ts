@@ -130,6 +130,16 @@ test('the keys of a dropped run expire soon, and those of the store only while n
   expect(await client.ttl('app*:arp:objectless:shop:main:heads')).toBe(-1);
 });
 
+test('a full Redis drops the runs that have succeeded, unless they are owed a Workflow', async () => {
+  const [client, store, run] = [redis.client(), inRedis(), runOf('owed', 'Succeeded')];
+  const owed = { ...run, objectless: { ...run.objectless, isOwed: true } };
+  await write(store, 1, add('owed'), { is: 'End', run: owed, expiresAtMs: 1e6 }, ...ended('failed', 'Failed'));
+  await write(store, 2, ...ended('other', 'Succeeded'));
+  await client.config('SET', 'maxmemory', '1');
+  await store.trim(roomy).finally(() => client.config('SET', 'maxmemory', '0'));
+  expect([await namesOn(store, 'Succeeded'), await namesOn(store, 'Failed')]).toEqual([['owed'], ['failed']]);
+});
+
 function recordsInMemory(): RecordPlace {
   const [results, runs, chords] = [new Map<string, string>(), new Set<string>(), new MemoryChordCounter()];
   const store = new MemoryObjectlessStore({

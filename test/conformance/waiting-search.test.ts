@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { givenValuesHeader } from '#core/celery/large-value.ts';
@@ -8,6 +8,7 @@ import { contentsOnRedis } from '#io/brokers/redis/redis-contents.ts';
 import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
 import { dropsLeft } from '#io/brokers/redis/waiting/drops.ts';
 import type { SearchPlace } from '#io/brokers/waiting-search.ts';
+import { readMemory } from '#io/redis/read-memory.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
 import { placesOf, searchAll } from '../support/waiting-search.ts';
 
@@ -142,6 +143,23 @@ describe('a drop', () => {
     expect(kept.toSorted()).toEqual([...untaken.filter((id) => id.startsWith('drop')), 'drop-later'].toSorted());
     await Promise.all(drops.map((drop) => drop.forget()));
     expect(await client.keys(`${prefix}arp:drops*`)).toEqual([]);
+  });
+
+  test('works in a full Redis until the reserve is used up', async () => {
+    const { client, list, waiting, later, idsLeft } = lab();
+    onTestFinished(async () => {
+      await Promise.all([client.config('SET', 'maxmemory', 0), client.del('filler')]);
+    });
+    const drop = (start: string) => searchAll(waiting, { matches: ({ id }) => id.startsWith(start), drops: true });
+    await client.lpush(list, textOf('first'), textOf('second'));
+    await later('first-later', 60_000);
+    await client.setrange('filler', 100e6, 'x');
+    const { usedBytes = 0 } = await readMemory(client);
+    await client.config('SET', 'maxmemory', usedBytes - 4e6);
+    expect(await drop('first')).toHaveLength(2);
+    await client.config('SET', 'maxmemory', 1);
+    await expect(drop('second')).rejects.toThrow('the broker refused: OOM');
+    expect([await idsLeft(), await waiting.countScheduled()]).toEqual([['second'], 0]);
   });
 
   test('leaves a member of a group whose body only a worker can read', async () => {

@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
@@ -10,7 +11,7 @@ import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { until } from '../../tools/cluster/kube-api.ts';
 import type { BoundProcess } from '../support/bound-process.ts';
-import { runPython, type CeleryOptions } from '../support/celery.ts';
+import { runPython, withGreenPools, type CeleryOptions } from '../support/celery.ts';
 import { objectPath, readObject, untilCondition } from '../support/conditions.ts';
 import { booksPrefixOf, startLaunched } from '../support/launched-celery.ts';
 import { openTestNamespace, type TestNamespace } from '../support/namespace.ts';
@@ -51,6 +52,7 @@ describe.each([
   let space: TestNamespace;
   let operator: RunningOperator;
   let celery: BoundProcess | undefined;
+  let gevent: BoundProcess | undefined;
   let typescript: WorkerProcess | undefined;
   let expected: Record<string, unknown>;
   let bulk: Record<string, unknown> = {};
@@ -98,7 +100,10 @@ describe.each([
     const { redisUrl, amqpUrl = redisUrl } = servers();
     space = await openTestNamespace(cluster.api, namespace, redisUrl, { broker: amqpUrl });
     await space.create('TaskQueue', 'default', { queueName: 'celery' });
-    await space.create('TaskQueue', 'keyed', { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } });
+    await space.create('TaskQueue', 'keyed', {
+      perKey: { key: 'kwargs.tenant', maxInFlight: 1 },
+      unique: [{ task: 'nap' }],
+    });
     await space.create('TaskQueue', 'node', {});
     await space.create('TaskQueue', 'bulk', { paused: true });
     await space.create('TaskQueue', 'by-workers', { canvases: { workflowAfter: '1h' } });
@@ -141,7 +146,7 @@ describe.each([
 
   afterAll(async () => {
     await client.config('SET', 'maxmemory', 0);
-    await Promise.all([celery?.stop(), typescript?.stop('SIGKILL'), operator.stop()]);
+    await Promise.all([celery?.stop(), gevent?.stop(0), typescript?.stop('SIGKILL'), operator.stop()]);
     rmSync(folder, { recursive: true });
   });
 
@@ -171,6 +176,14 @@ describe.each([
     expect(await isFull()).toBe(true);
   });
 
+  test.runIf(broker === 'RabbitMQ')('new keyed tasks run, and an unreadable canvas is set aside', async () => {
+    const sent = await python('send_keyed_and_unreadable()');
+    await expect.poll(() => resultsOf(Object.keys(sent)), patiently).toEqual(sent);
+    const dead = new BrokerKeys(booksPrefixOf(servers())).dead('by-engine');
+    await expect.poll(() => client.llen(dead), patiently).toBe(1);
+    expect(await isFull()).toBe(true);
+  });
+
   test('it recovers once the bulk is gone, and no task has run twice', async () => {
     if (broker === 'Redis') await resume('TaskQueue', 'bulk');
     else await client.del('old-results');
@@ -183,11 +196,11 @@ describe.each([
 
   // With RabbitMQ, no task begins without reserve.
   test.runIf(broker === 'Redis')(
-    'without reserve, small results are stored, and large ones wait beyond time limits',
+    'without reserve, small results, progress and errbacks are stored, and large results outlast time limits and SIGTERM',
     async () => {
       const hold = (paused: boolean) =>
         Promise.all(
-          ['default', 'node'].map((name) =>
+          ['default', 'keyed', 'node'].map((name) =>
             cluster.api.call(
               'PATCH',
               objectPath('TaskQueue', namespace, name),
@@ -198,27 +211,31 @@ describe.each([
         );
       await hold(true);
       await expect.poll(() => client.hmget('arp:traffic', 'celery', 'node'), patiently).not.toContain(null);
-      const sent = await python(`print(json.dumps({
-      f'{queue} {size}': app.send_task('text', [size], queue=queue).id for size in (50_000, 1) for queue in ('celery', 'node')}))`);
-      const idsOf = (size: number): string[] => [String(sent[`celery ${size}`]), String(sent[`node ${size}`])];
-      const valuesOf = async (size: number): Promise<unknown[]> => Object.values(await resultsOf(idsOf(size)));
+      const { small, large } = (await python('send_small_and_large()')) as Record<'small' | 'large', object>;
       await client.config('SET', 'maxmemory', 1);
       await hold(false);
-      await expect.poll(() => valuesOf(1), patiently).toEqual(['x', 'x']);
-      const logs = (): string[] => [celery?.output() ?? '', typescript?.output() ?? ''];
+      const green = { requirements: withGreenPools, pool: 'gevent', podUid: 'green', queues: ['green'] } as const;
+      gevent = await startLaunched({ ...servers(), ...green, env });
+      await expect.poll(() => resultsOf(Object.keys(small)), patiently).toEqual(small);
+      const workers = [celery, gevent, typescript];
       await expect
-        .poll(logs, patiently)
-        .toEqual([expect.stringContaining('Raise maxmemory'), expect.stringContaining('Raise maxmemory')]);
+        .poll(() => workers.map((each) => each?.output()), patiently)
+        .toEqual(workers.map(() => expect.stringContaining('Raise maxmemory') as string));
       await expect.poll(poolMessage, patiently).toContain('reserve is used up');
-      // The time limits of the Python task pass.
-      await new Promise((resolve) => setTimeout(resolve, 4_500));
-      expect(await valuesOf(50_000)).toEqual([undefined, undefined]);
+      // The time limits of the Python tasks pass. During a shutdown, another part of Celery checks them.
+      await sleep(4_500);
+      celery?.child.kill('SIGTERM');
+      await expect.poll(() => celery?.output(), patiently).toContain('Warm shutdown');
+      await sleep(2_000);
+      expect(Object.values(await resultsOf(Object.keys(large)))).toEqual([undefined, undefined, undefined]);
       const held = await Promise.all(
         (await client.keys('unacked*')).filter((key) => !key.includes('index')).map((key) => client.hvals(key)),
       );
-      for (const id of idsOf(50_000)) expect(held.join()).toContain(id);
+      for (const id of Object.keys(large)) expect(held.join()).toContain(id);
+      // Only tasks wait, and not the thread that copies the state of a unique call.
+      expect(celery?.output()).not.toContain('the worker waits');
       await client.config('SET', 'maxmemory', 0);
-      await expect.poll(() => valuesOf(50_000), patiently).toEqual(['x'.repeat(50_000), 'x'.repeat(50_000)]);
+      await expect.poll(() => resultsOf(Object.keys(large)), patiently).toEqual(large);
     },
   );
 });

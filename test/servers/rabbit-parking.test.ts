@@ -318,7 +318,7 @@ describe.concurrent('parking', () => {
   });
 });
 
-test('a full Redis parks nothing, and loses nothing', async () => {
+test('a full Redis without reserve parks nothing, and loses nothing', async () => {
   const { send, tendUntil, client, transport, queue, worker, broker } = await lab();
   await send('a1');
   await tendUntil({ parked: 1 });

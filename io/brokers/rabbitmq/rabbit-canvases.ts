@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { revokedIds, terminates } from '#core/celery/control-message.ts';
+import { writeWithReserve } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys, DEAD_LETTERS, MARKED_SECONDS } from '../broker-keys.ts';
 import {
@@ -121,8 +122,12 @@ export class RabbitCanvases implements CanvasBroker {
       bury: async (why) => {
         const letter = JSON.stringify({ ...why, at: new Date().toISOString(), text });
         const dead = this.#keys.dead(queue);
-        const write = this.#options.client.multi().lpush(dead, letter);
-        await answered(write.ltrim(dead, 0, DEAD_LETTERS - 1).exec());
+        await answered(
+          writeWithReserve(this.#options.client, [
+            ['LPUSH', dead, letter],
+            ['LTRIM', dead, 0, DEAD_LETTERS - 1],
+          ]),
+        );
         await remove();
       },
     };

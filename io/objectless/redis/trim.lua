@@ -4,8 +4,7 @@
 -- stays, then the keys of a run, each with * for its UID. Returns how many were dropped.
 --include keys.lua
 --include ../../redis/reserve.lua
--- In a full Redis, runs that have succeeded make room for those that wait.
-local maxSucceeded = isRedisFull(heads) and 0 or tonumber(ARGV[2])
+local isFull = isRedisFull(heads)
 local left = tonumber(ARGV[5])
 local function dropAll(names)
   if #names == 0 then return end
@@ -21,7 +20,12 @@ local function dropOldest(order, count)
   if count > 0 then dropAll(redis.call('ZRANGE', order, 0, count - 1)) end
 end
 dropAll(redis.call('ZRANGEBYSCORE', expiry, '-inf', ARGV[1], 'LIMIT', 0, left))
-dropOldest(succeeded, redis.call('ZCARD', succeeded) - maxSucceeded)
+dropOldest(succeeded, redis.call('ZCARD', succeeded) - tonumber(ARGV[2]))
+-- In a full Redis, runs that have succeeded make room for those that wait, unless they are owed a Workflow.
+if isFull then
+  local names = redis.call('ZDIFF', 2, succeeded, owed)
+  dropAll({unpack(names, 1, math.min(#names, left))})
+end
 dropOldest(failed, redis.call('ZCARD', failed) - tonumber(ARGV[3]))
 local room = tonumber(ARGV[4]) - tonumber(redis.call('GET', bytes) or '0')
 for _, order in ipairs({succeeded, failed}) do

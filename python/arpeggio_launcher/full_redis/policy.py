@@ -1,34 +1,53 @@
 """Decides what becomes of each write that a full Redis has refused to this worker.
 
-Bookkeeping is bounded, so it is written at once. Results and new messages may use the reserve. Beyond that, a task
-may write as much as the acknowledgement of its message will free, and otherwise waits. So Celery never sees the
-refusal, which it would store as the failure of the task.
+Bookkeeping is bounded, so it is written at once. Results, new messages and a task's own keys may use the reserve.
+Beyond that, a task may write as much as the acknowledgement of its message will free, and otherwise waits. So neither
+Celery nor the task sees the refusal, which would become the failure of the task.
 """
 
 from __future__ import annotations
 
 import os
 import threading
-from typing import TYPE_CHECKING, Any, Callable
+from typing import TYPE_CHECKING, Any, Callable, Sequence
 
 from celery import current_task
 from redis.exceptions import ResponseError
 
 from ..patient_sending import place_of, places_of
 from ..pod_status import log
-from ..servers import Servers, places_in
+from ..servers import Servers
 from ..shared_with_operator import KEY_OVERHEAD_BYTES, STORE_IF_FREE_LUA
-from .refused_calls import BOUNDED, RESERVE, SCRIPT_COMMANDS, RefusedCall, handle_refusals, is_redis_full, run_in_script
-from .time_limits import MemoryWaits
+from .refused_calls import (
+    BOUNDED,
+    RESERVE,
+    SCRIPT_COMMANDS,
+    Handler,
+    RefusedCall,
+    handle_refusals,
+    is_redis_full,
+    run_in_script,
+)
+from .time_limits import MemoryWaits, suspend_gevent_limit
 
 if TYPE_CHECKING:
     from celery.backends.redis import RedisBackend
     from kombu.transport.redis import Channel
+    from redis import ConnectionPool
 
     from ..books_of_held_messages import Books
 
 FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.1, 2.0
 PUSH_COMMANDS = ('LPUSH', 'RPUSH')
+SET_COMMANDS = ('SET', 'SETEX', 'PSETEX', 'SETNX')
+# What locks, caches and counters use. These commands never block, and a script gets the same replies as a client.
+APP_COMMANDS = {
+    *SET_COMMANDS,
+    *PUSH_COMMANDS,
+    *('GET', 'MSET', 'APPEND', 'INCRBY', 'DECRBY', 'DEL', 'EXISTS', 'EXPIRE', 'PEXPIRE', 'TTL', 'PTTL', 'PUBLISH'),
+    *('HGET', 'HSET', 'HSETNX', 'HMSET', 'HINCRBY', 'HDEL', 'LTRIM', 'LLEN'),
+    *('SADD', 'SREM', 'ZADD', 'ZREM', 'ZREMRANGEBYSCORE', 'ZCARD'),
+}
 
 
 class FullRedis:
@@ -38,13 +57,22 @@ class FullRedis:
         self._results_url = servers.results_url
         self._broker_places = places_of(servers.broker_url)
         self._books_key, self._results_key = books.prefix + 'arp:probe', servers.results_prefix + 'arp:probe'
-        self._has_results_beside_books = servers.is_rabbitmq or _is_one_server(servers)
+        self._books_server = _server_of(books.client.connection_pool)
+        self._results_server = _server_of(servers.connect_to_results().connection_pool)
         # The process and the thread of Celery's consumer.
         self._consumer: tuple[int, int] | None = None
         handle_refusals(books.client.connection_pool, self._write_to_books)
 
     def note_consumer_thread(self, **_: object) -> None:
         self._consumer = os.getpid(), threading.get_ident()
+
+    def find_handler(self, call: RefusedCall) -> Handler | None:
+        """A task's own client counts too. Otherwise a backlog of tasks that take a lock would drain into failures."""
+        pool = call.client.connection_pool
+        handler: Handler | None = getattr(pool, 'arpeggio_on_full', None)
+        if handler or not current_task or not APP_COMMANDS.issuperset(call.names()):
+            return handler
+        return self._write_for_app if _server_of(pool) in (self._books_server, self._results_server) else None
 
     def pool_of_channel(self, get_pool: Callable[..., Any], channel: Channel, *args: Any, **kwargs: Any) -> Any:
         pool = get_pool(channel, *args, **kwargs)
@@ -74,7 +102,11 @@ class FullRedis:
     def _write_to_results(self, call: RefusedCall) -> list[Any]:
         if self._is_consumer():
             return run_in_script(call.client, call.commands, BOUNDED, self._results_key)
-        return self._write_or_wait(call, self._results_key, self._has_results_beside_books)
+        return self._write_or_wait(call, self._results_key, self._results_server == self._books_server)
+
+    def _write_for_app(self, call: RefusedCall) -> list[Any]:
+        is_beside_books = _server_of(call.client.connection_pool) == self._books_server
+        return self._write_or_wait(call, self._books_key if is_beside_books else self._results_key, is_beside_books)
 
     def _is_consumer(self) -> bool:
         """The consumer must not wait. It writes only the end and the errbacks of a message that it will acknowledge."""
@@ -84,7 +116,7 @@ class FullRedis:
         replies = _try_reserve(call, own_key)
         if replies is not None:
             return replies
-        if is_beside_books and self._charge_to_message(_bytes_of(call)):
+        if is_beside_books and self._charge_to_message(call):
             return run_in_script(call.client, call.commands, BOUNDED, own_key)
         who = f'{current_task.name}[{current_task.request.id}]' if current_task else 'the worker'
         log(
@@ -92,24 +124,32 @@ class FullRedis:
             'Raise maxmemory, delete stored results or purge a queue'
         )
         pause = FIRST_PAUSE_SECONDS
-        while replies is None:
-            self.waits.sleep(pause)
-            replies, pause = _try_reserve(call, own_key), min(2 * pause, MAX_PAUSE_SECONDS)
+        with suspend_gevent_limit():
+            while replies is None:
+                self.waits.sleep(pause)
+                replies, pause = _try_reserve(call, own_key), min(2 * pause, MAX_PAUSE_SECONDS)
         log(f'Redis has memory again, and {who} goes on')
         return replies
 
-    def _charge_to_message(self, size: int) -> bool:
+    def _charge_to_message(self, call: RefusedCall) -> bool:
         """Whether the running task has written less beyond the reserve than its message takes, this write included."""
         request = current_task.request if current_task else None
         if request is None or not request.id:
             return False
-        if not hasattr(request, 'arpeggio_unspent_bytes'):
+        if not hasattr(request, 'arpeggio_message_bytes'):
             task_id, entries = str(request.id).encode(), self._books.client.hvals(self._books.messages_key)
             # Other messages may name this task, as their parent for example.
-            request.arpeggio_unspent_bytes = min((len(each) for each in entries if task_id in each), default=0)
-        if size > request.arpeggio_unspent_bytes:
+            request.arpeggio_message_bytes = min((len(each) for each in entries if task_id in each), default=0)
+        # A value that replaces another counts once, so a task may report its progress any number of times.
+        written = dict(getattr(request, 'arpeggio_written_bytes', {'': 0}))
+        for words, _ in call.commands:
+            if words[0] in SET_COMMANDS:
+                written[repr(words[1])] = _bytes_of(words)
+            elif words[0] != 'PUBLISH':
+                written[''] += _bytes_of(words)
+        if sum(written.values()) > request.arpeggio_message_bytes:
             return False
-        request.arpeggio_unspent_bytes -= size
+        request.arpeggio_written_bytes = written
         return True
 
 
@@ -122,23 +162,17 @@ def _try_reserve(call: RefusedCall, own_key: str) -> list[Any] | None:
         raise
 
 
-def _bytes_of(call: RefusedCall) -> int:
-    """An estimate of the memory that the call needs."""
-    total = 0
-    for words, _ in call.commands:
-        if words[0] != 'PUBLISH':
-            copies = words[2] if words[1] == STORE_IF_FREE_LUA else 1
-            stored = words[3:] if words[0] in SCRIPT_COMMANDS else words[1:]
-            total += copies * (KEY_OVERHEAD_BYTES + sum(len(each) for each in stored if isinstance(each, (str, bytes))))
-    return total
+def _bytes_of(words: Sequence[Any]) -> int:
+    """An estimate of the memory that a command needs."""
+    copies: int = words[2] if words[1] == STORE_IF_FREE_LUA else 1
+    stored = words[3:] if words[0] in SCRIPT_COMMANDS else words[1:]
+    return copies * (KEY_OVERHEAD_BYTES + sum(len(each) for each in stored if isinstance(each, (str, bytes))))
 
 
-def _is_one_server(servers: Servers) -> bool:
-    broker, results = (
-        ([(each.hostname, each.port) for each in places_in(url)], sentinels.get('master_name'))
-        for url, sentinels in (
-            (servers.broker_url, servers.broker_sentinels),
-            (servers.results_url, servers.results_sentinels),
-        )
-    )
-    return broker == results
+def _server_of(pool: ConnectionPool) -> object:
+    """Equal for pools that name their server alike, whatever their databases and accounts."""
+    if hasattr(pool, 'sentinel_manager'):
+        sentinels = frozenset(_server_of(each.connection_pool) for each in pool.sentinel_manager.sentinels)
+        return pool.service_name, sentinels
+    options = pool.connection_kwargs
+    return options.get('host'), int(options.get('port') or 6379)

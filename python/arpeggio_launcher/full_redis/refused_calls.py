@@ -1,13 +1,12 @@
 """Catches the calls of redis-py that a full Redis has refused, and can repeat them within a script.
 
-Only clients whose connection pool has a handler are affected, so the application's own see the refusal. Redis has
-performed nothing of a refused command, script or transaction, so repeating it is safe. A pipeline without MULTI is
-never repeated.
+A call for which `policy.py` has no handler sees the refusal. Redis has performed nothing of a refused command, script
+or transaction, so repeating it is safe. A pipeline without MULTI is never repeated.
 """
 
 from __future__ import annotations
 
-from typing import Any, Callable, Dict, List, NamedTuple, Sequence, Tuple
+from typing import Any, Callable, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
 from redis import ConnectionPool, Redis
 from redis.client import Pipeline
@@ -34,6 +33,7 @@ class RefusedCall(NamedTuple):
 
 # Returns the replies, or raises.
 Handler = Callable[[RefusedCall], List[Any]]
+FindHandler = Callable[[RefusedCall], Optional[Handler]]
 
 
 def is_redis_full(error: BaseException) -> bool:
@@ -54,26 +54,30 @@ def remember_script(register: Callable[..., Any], client: Redis, source: Any) ->
     return script
 
 
-def execute_command(execute: Callable[..., Any], client: Redis, *words: Any, **options: Any) -> Any:
+def execute_command(find: FindHandler, execute: Callable[..., Any], client: Redis, *words: Any, **options: Any) -> Any:
     try:
         return execute(client, *words, **options)
     except ResponseError as error:
         call = RefusedCall(client, [(words, options)], error)
-        if not _can_repeat(call):
+        handler = _handler_of(call, find)
+        if handler is None:
             raise
-    return client.connection_pool.arpeggio_on_full(call)[0]
+    return handler(call)[0]
 
 
-def execute_transaction(execute: Callable[..., Any], pipe: Pipeline, *args: Any, **kwargs: Any) -> Any:
+def execute_transaction(
+    find: FindHandler, execute: Callable[..., Any], pipe: Pipeline, *args: Any, **kwargs: Any
+) -> Any:
     # redis-py forgets both when the call ends. A script cannot keep the promise of WATCH.
     commands, is_repeatable = pipe.command_stack, pipe.transaction and not pipe.watching
     try:
         return execute(pipe, *args, **kwargs)
     except ResponseError as error:
         call = RefusedCall(pipe, commands, error)
-        if not (is_repeatable and _can_repeat(call)):
+        handler = _handler_of(call, find) if is_repeatable else None
+        if handler is None:
             raise
-    return pipe.connection_pool.arpeggio_on_full(call)
+    return handler(call)
 
 
 def run_in_script(client: Redis, commands: Sequence[Command], mode: str, own_key: str) -> list[Any]:
@@ -99,11 +103,12 @@ def write_bounded(client: Redis, *commands: Sequence[Any]) -> list[Any]:
     return run_in_script(client, [(words, {}) for words in commands], BOUNDED, commands[0][1])
 
 
-def _can_repeat(call: RefusedCall) -> bool:
-    if not (is_redis_full(call.error) and hasattr(call.client.connection_pool, 'arpeggio_on_full')):
-        return False
+def _handler_of(call: RefusedCall, find: FindHandler) -> Handler | None:
+    handler = find(call) if is_redis_full(call.error) else None
+    if handler is None:
+        return None
     sources = [_source_of(call.client, words) for words, _ in call.commands if words[0] in SCRIPT_COMMANDS]
-    return all(isinstance(each, str) and not each.startswith('#!') for each in sources)
+    return handler if all(isinstance(each, str) and not each.startswith('#!') for each in sources) else None
 
 
 def _source_of(client: Redis, words: Sequence[Any]) -> object:

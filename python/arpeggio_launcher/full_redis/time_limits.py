@@ -1,14 +1,16 @@
-"""Keeps the time limits of the pool prefork from ending a task that waits for memory in Redis.
+"""Keeps the time limits of the pools prefork and gevent from ending a task that waits for memory in Redis.
 
 Such a task may have succeeded already. Its limits count anew from the end of its last wait.
 """
 
 from __future__ import annotations
 
+import contextlib
 import mmap
 import os
+import sys
 import time
-from typing import Any, Callable
+from typing import Any, Callable, Iterator
 
 from kombu.asynchronous import get_event_loop
 
@@ -39,11 +41,55 @@ class MemoryWaits:
         if not self._postpone(pool, job, hard, lambda: pool._on_hard_timeout(job)):
             expire(pool, job)
 
+    def handle_timeouts(self, handle: Callable[..., Iterator[None]], handler: Any) -> Iterator[None]:
+        """During a shutdown billiard checks the limits itself, from the time at which each task began."""
+        self._restart_clocks(handler)
+        for _ in handle(handler):
+            yield
+            self._restart_clocks(handler)
+
+    def _restart_clocks(self, handler: Any) -> None:
+        for job in list(handler.cache.values()):
+            if job._time_accepted:
+                job._time_accepted = max(job._time_accepted, self._wait_end_of(job))
+
+    def _wait_end_of(self, job: object) -> float:
+        pid = getattr(job, '_worker_pid', None)
+        return float(self._ends[pid % SLOTS]) if pid else 0
+
     def _postpone(self, pool: Any, job: int, limit: float, check_again: Callable[[], None]) -> bool:
-        pid = getattr(pool._cache.get(job), '_worker_pid', None)
-        wait_end = self._ends[pid % SLOTS] if pid else 0
+        wait_end = self._wait_end_of(pool._cache.get(job))
         remaining = wait_end + limit - time.monotonic()
         if not wait_end or remaining <= 0:
             return False
         pool._tref_for_id[job] = get_event_loop().call_later(remaining, check_again)
         return True
+
+
+def apply_with_gevent_limit(
+    apply: Callable[..., Any], *args: Any, timeout: float, timeout_callback: Callable[..., Any], **kwargs: Any
+) -> Any:
+    """Runs a task under a timer that `suspend_gevent_limit` can reach. Celery still handles its expiry."""
+    gevent = sys.modules['gevent']
+
+    def on_expiry(is_soft: bool, _: None) -> Any:
+        gevent.getcurrent().arpeggio_time_limit = None
+        limit.cancel()
+        return timeout_callback(is_soft, timeout)
+
+    with gevent.Timeout(timeout) as limit:
+        gevent.getcurrent().arpeggio_time_limit = limit
+        return apply(*args, timeout=None, timeout_callback=on_expiry, **kwargs)
+
+
+@contextlib.contextmanager
+def suspend_gevent_limit() -> Iterator[None]:
+    gevent = sys.modules.get('gevent')
+    limit = getattr(gevent.getcurrent(), 'arpeggio_time_limit', None) if gevent else None
+    if limit is not None:
+        limit.cancel()
+    try:
+        yield
+    finally:
+        if limit is not None:
+            limit.start()

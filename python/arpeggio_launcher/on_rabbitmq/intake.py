@@ -17,6 +17,7 @@ from celery.worker.consumer.tasks import Tasks
 from celery.worker.request import Request
 
 from ..books_of_held_messages import Books
+from ..full_redis.refused_calls import is_redis_full
 from ..intake import Intake, is_shutting_down
 from ..message_origin import origin_of
 from ..orders import Orders
@@ -70,6 +71,7 @@ class RabbitIntake(Intake):
         self._released: WeakSet[Request] = WeakSet()
         # Requests that Celery would have forgotten although its pool will run them.
         self._remembered: WeakSet[Request] = WeakSet()
+        self._is_redis_full = False
 
     def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
         if self._consumer is not consumer:
@@ -164,8 +166,13 @@ class RabbitIntake(Intake):
         queue = self.queue_of(request)
         try:
             verdict, again_ms, _ = self.held.enter(request.message, queue, self._may_batch(request))
+            self._is_redis_full = False
         except REDIS_ERRORS as error:
-            log(f'a task waits, because the Redis of the results does not answer: {error}')
+            if not is_redis_full(error):
+                log(f'a task waits, because the Redis of the results does not answer: {error}')
+            elif not self._is_redis_full:
+                log('Redis is full, so tasks wait in RabbitMQ. Raise maxmemory, or delete stored results')
+            self._is_redis_full = is_redis_full(error)
             verdict = Verdict.HELD
         if verdict is Verdict.WITHDRAWN:
             state.revoked.add(request.id)  # So Celery does not run it.

@@ -10,7 +10,9 @@ from celery.backends.base import Backend
 from celery.backends.redis import RedisBackend
 from celery.exceptions import TaskRevokedError
 from celery.worker import state
+from redis import Redis
 
+from ..full_redis.refused_calls import is_redis_full
 from ..shared_with_operator import MAX_COPIED_STATE_BYTES, MERGED_INTO_FIELD, STORE_IF_UNCHANGED_LUA
 
 NO_DETAILS: dict[str, Any] = {'result': None, 'traceback': None, 'children': [], 'date_done': None}
@@ -24,13 +26,19 @@ def copy_state(backend: Backend, survivor_id: str, merged_ids: list[str]) -> Non
     if shared:
         # Celery stores REVOKED only for an id that looks as if it had not begun.
         wanted = {each: _revoked(backend) if each in state.revoked else shared for each in merged_ids}
-        _store_unless_final(backend, {each: {**meta, MERGED_INTO_FIELD: survivor_id} for each, meta in wanted.items()})
+        copies = {each: {**meta, MERGED_INTO_FIELD: survivor_id} for each, meta in wanted.items()}
+        # Copies are optional. Without MULTI, a full Redis does not make the watcher wait (`refused_calls.py`).
+        with backend.client.pipeline(transaction=False) as pipe:
+            _store_unless_final(backend, pipe, copies)
+            for reply in pipe.execute(raise_on_error=False):
+                if isinstance(reply, Exception) and not is_redis_full(reply):
+                    raise reply
 
 
 def store_revoked(backend: Backend, survivor_id: str) -> None:
     """For a survivor whose replacement is terminated before the task that has its id."""
     if isinstance(backend, RedisBackend):
-        _store_unless_final(backend, {survivor_id: _revoked(backend)})
+        _store_unless_final(backend, backend.client, {survivor_id: _revoked(backend)})
 
 
 def _shared_state(backend: RedisBackend, survivor_id: str) -> dict[str, Any] | None:
@@ -51,7 +59,7 @@ def _revoked(backend: RedisBackend) -> dict[str, Any]:
     return {'status': states.REVOKED, **NO_DETAILS, 'result': error, 'date_done': backend.app.now().isoformat()}
 
 
-def _store_unless_final(backend: RedisBackend, wanted: dict[str, dict[str, Any]]) -> None:
+def _store_unless_final(backend: RedisBackend, client: Redis, wanted: dict[str, dict[str, Any]]) -> None:
     all_keys = [backend.get_key_for_task(task_id) for task_id in wanted]
     keys, arguments = [], []
     for (task_id, fields), key, text in zip(wanted.items(), all_keys, backend.mget(all_keys)):
@@ -60,4 +68,4 @@ def _store_unless_final(backend: RedisBackend, wanted: dict[str, dict[str, Any]]
             keys.append(key)
             arguments += [hashlib.sha1(text or b'').hexdigest(), backend.encode(meta)]
     if keys:
-        backend.client.eval(STORE_IF_UNCHANGED_LUA, len(keys), *keys, backend.expires or 0, *arguments)
+        client.eval(STORE_IF_UNCHANGED_LUA, len(keys), *keys, backend.expires or 0, *arguments)

@@ -2,8 +2,10 @@
 
 import json
 import os
+import time
 
 from celery import Celery, chain, chord
+from redis import Redis
 
 app = Celery('full_redis')
 
@@ -42,6 +44,42 @@ def text(self, size):
     return 'x' * size
 
 
+@app.task(name='count_with_lock')
+def count_with_lock():
+    own = Redis.from_url(os.environ['CELERY_RESULT_BACKEND'])
+    with own.lock('own-lock', timeout=600):
+        return [own.set('own-lock', 'other', nx=True), *own.pipeline().incr('own-count').ttl('own-count').execute()]
+
+
+@app.task(name='report', bind=True)
+def report(self):
+    for step in range(20):
+        self.update_state(state='PROGRESS', meta=step)
+    return 'reported'
+
+
+@app.task(name='nap')
+def nap(seconds):
+    time.sleep(seconds)
+    return 'awake'
+
+
+def send_keyed_and_unreadable():
+    app.send_task('arpeggio.run', queue='by-engine', serializer='pickle')
+    print(json.dumps({echo.apply_async([n], {'tenant': n % 2}, queue='keyed').id: n for n in range(4)}))
+
+
+def send_small_and_large():
+    """Prints the results that must be stored without reserve, and those that must wait."""
+    errback = echo.si('errback').set(task_id='errback')
+    nap.apply_async([600], time_limit=0.5, link_error=errback)
+    small = {'errback': 'errback', report.delay().id: 'reported'}
+    small.update({nap.apply_async([1.5], queue='keyed').id: 'awake' for _ in range(2)})
+    small.update({app.send_task('text', [1], queue=queue).id: 'x' for queue in ('celery', 'node')})
+    large = {app.send_task('text', [50_000], queue=queue).id: 'x' * 50_000 for queue in ('celery', 'node', 'green')}
+    print(json.dumps({'small': small, 'large': large}))
+
+
 def send_every_kind():
     """Prints the id of each call, with the result that it must get."""
     import arpeggio_celery
@@ -56,6 +94,7 @@ def send_every_kind():
     calls = [
         (echo.delay('plain'), 'plain'),
         (echo.apply_async(['late'], countdown=1), 'late'),
+        (count_with_lock.delay(), [None, 1, -1]),
         (second_try.delay('again'), 'again'),
         (refuse.delay(), {'exc_type': 'ValueError', 'exc_message': ['out of stock'], 'exc_module': 'builtins'}),
         *((echo.apply_async([n], {'tenant': n % 2}, queue='keyed'), n) for n in range(4)),

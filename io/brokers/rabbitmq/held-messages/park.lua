@@ -14,7 +14,7 @@
 -- Returns a JSON object.
 --   answers    if there are messages: for each message an object as in `take.lua`, or with one of these verdicts
 --     Parked   Redis has it. Acknowledge it, and name it in a later request
---     Shut     Redis is full, or `maxParked` is reached
+--     Shut     Redis takes no new work, or `maxParked` is reached
 --     NoRule   the queue has no rules by key any more
 --   room       how many bytes may still be parked. Absent without rules by key
 --   listens    whether a worker that asks should take messages of this queue from RabbitMQ now
@@ -27,6 +27,8 @@
 local DOUBTED_SECONDS, ACKNOWLEDGED_SECONDS = '86400', '10'
 -- A message that may be a copy is compared with so many parked ones of its id.
 local COMPARED_NAMESAKES = 8
+-- A full Redis parks so much of a queue at a time, so that its tasks go on like those of a queue without rules by key.
+local MAX_BYTES_WHEN_FULL = 256 * 1024
 local SHUT = {verdict = 'Shut', againMs = 250}
 
 local queue = request.queue
@@ -34,7 +36,8 @@ local rule = redis.call('HGET', prefix .. 'RULES_KEY', queue)
 local function noteOf(name) return prefix .. 'PARKED_KEY' .. name end
 
 -- A server that is full refuses this, which changes nothing, but no write after a removal.
-local isFull = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
+local isRefused = type(redis.pcall('SET', noteOf(''), '', 'XX')) == 'table'
+local isShut = isRefused and not (isRedisFull(noteOf('')) and useReserve(noteOf(''), ADMISSION_SHARE))
 for _, name in ipairs(request.acknowledged or {}) do redis.call('EXPIRE', noteOf(name), ACKNOWLEDGED_SECONDS) end
 for _, name in ipairs(request.doubted or {}) do redis.pcall('SET', noteOf(name), '', 'EX', DOUBTED_SECONDS) end
 
@@ -54,7 +57,7 @@ local function endingOf(rank) return rank > 0 and '\6\22' .. math.min(rank, 9) o
 local endings = {}
 for rank = 0, 9 do endings[rank + 1] = endingOf(rank) end
 lines.tend(endings)
-if request.maxPriority and not isFull then lines.state.maxPriority = request.maxPriority end
+if request.maxPriority and not isShut then lines.state.maxPriority = request.maxPriority end
 local wish = cjson.decode(redis.call('HGET', prefix .. 'WISHES_KEY', queue) or '{}')
 local maxPriority = wish.maxPriority or tonumber((wish.arguments or {})['x-max-priority']) or lines.state.maxPriority
 
@@ -103,14 +106,15 @@ local answers, hasParked = {}, false
 for at, message in ipairs(request.messages) do
   -- Older Celery workers know a message by this tag.
   message.tag, message.queue = string.match(message.call, '^(.*)#'), queue
-  answers[at] = (isFull or not (request.exceeds or lines.hasRoom())) and SHUT or refusalOf(message, ARGV[at + 2])
+  answers[at] = (isShut or not (request.exceeds or lines.hasRoom())) and SHUT or refusalOf(message, ARGV[at + 2])
   if not answers[at] then
     park(message, ARGV[at + 2])
     answers[at], hasParked = {verdict = 'Parked'}, true
   end
 end
 if hasParked then ring(prefix .. 'BELL_KEY' .. queue) end
-local room = (isFull or lines.hasWorkLeft) and 0 or lines.room()
+local room = (isShut or lines.hasWorkLeft) and 0 or lines.room()
+if isRefused then room = math.min(room, math.max(0, MAX_BYTES_WHEN_FULL - lines.state.bytes)) end
 local reading = {answers = answers[1] and answers, room = room, listens = room > 0 and isAlone}
 lines.close()
 return cjson.encode(reading)

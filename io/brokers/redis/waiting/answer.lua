@@ -1,6 +1,7 @@
 -- What all searches do with the messages that they have read. ARGV: the prefix of the keys, the queue, the two parts of
 -- the cursor, 1 for marks in the lines, the name of a drop or nothing, the most messages to hand over, the wanted lines.
 -- KEYS: the lists whose messages come before these, as the parked ones do.
+--include ../../../redis/reserve.lua
 local queue, withMarks, dropName, room = ARGV[2], ARGV[5] == '1', ARGV[6], tonumber(ARGV[7])
 local PAGE, pageBytes = 1000, 1024 * 1024
 local function mark(text)
@@ -44,9 +45,11 @@ local function shown(text, its, offset)
   if #text <= WHOLE_BYTES then return {offset, its, #text, text} end
   return {offset, its, #text, string.sub(text, 1, HEAD_BYTES), string.sub(text, -TAIL_BYTES)}
 end
--- Dropped messages stay here until their results are stored. A full server refuses this first write, and so the whole drop.
+local drops = ARGV[1] .. 'DROPS_KEY'
+if dropName ~= '' then useReserve(drops) end
+-- Dropped messages stay here until their results are stored. A full Redis that has no reserve for those refuses this first
+-- write, and so the whole drop.
 local function hold(text)
-  local drops = ARGV[1] .. 'DROPS_KEY'
   local kept = #text <= FETCHED_BYTES and text or cjson.encode({headers = part(afterBody(text), 'headers')})
   if redis.call('RPUSH', drops .. ':' .. dropName, kept) == 1 then redis.call('ZADD', drops, redis.call('TIME')[1], dropName) end
 end
