@@ -104,9 +104,12 @@ function consumersText(largest: readonly MemoryConsumer[], usedBytes: number): s
 
 function remediesText(largest: readonly MemoryConsumer[], usedBytes: number): string {
   const remedies = new Set(largest.flatMap(({ remedy }) => remedy ?? []));
-  if (totalBytes(largest) < usedBytes / 2)
-    remedies.add('store fewer results (ignore_result, a lower result_expires) and delete ended Workflows');
-  return ['Raise maxmemory', ...remedies].join(', or ');
+  const known = ['Raise maxmemory', ...remedies].join(', or ');
+  if (totalBytes(largest) >= usedBytes / 2) return known;
+  return (
+    `${known}, or store fewer results (ignore_result, a lower result_expires) and delete ended Workflows. ` +
+    'If other applications use this Redis, redis-cli --memkeys shows the largest keys'
+  );
 }
 
 function totalBytes(consumers: readonly MemoryConsumer[]): number {

@@ -100,6 +100,17 @@ export const boardRows: Readonly<Record<string, readonly Panel[]>> = {
       unit: 'short',
       queries: [[once(`arpeggio_queue_messages{${here}, state="dead"}`, 'queue'), '{{namespace}}/{{queue}}']],
     },
+    {
+      title: 'Memory of Redis, as a share of its maxmemory',
+      description: 'At 100 % clients cannot send tasks. A Redis without maxmemory has no line.',
+      unit: 'percentunit',
+      queries: [
+        [
+          `max by (server) (arpeggio_redis_memory_used_bytes{${here}} / arpeggio_redis_memory_limit_bytes{${here}})`,
+          '{{server}}',
+        ],
+      ],
+    },
   ],
   Pools: [
     {

@@ -34,7 +34,7 @@ These are the answers of a Prometheus to the board's queries, during half an hou
 all the time there, and the leader dies every six minutes. \`npm run board\` drew them, not Grafana, so colours and fonts differ in yours.
 
 The board has further panels. Six show the ten task names with the highest rate, failures, retries, waiting time, running time, and running time compared with a day
-before. Three show [what was used](cost.md) of GPUs and slots. The others show dead letters and pools at their limit.`;
+before. Three show [what was used](cost.md) of GPUs and slots. The others show dead letters, the memory of Redis and pools at their limit.`;
 
 /** The page of all metrics. */
 export function buildMetricsPage(): string {

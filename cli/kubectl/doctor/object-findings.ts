@@ -62,8 +62,8 @@ export async function objectFindings(call: Call): Promise<readonly Finding[]> {
 
 /** The connections for which no warning comes before their Redis is full. */
 function unknownMemoryLimits(queues: readonly TaskQueue[] | undefined, place: string): readonly Finding[] {
-  return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, [queue]]): Finding[] => {
-    const memory = queue && conditionOf(queue, 'RedisMemoryAvailable');
+  return [...Map.groupBy(queues ?? [], ({ spec }) => spec.connection)].flatMap(([connection, own]): Finding[] => {
+    const [memory] = own.flatMap((queue) => conditionOf(queue, 'RedisMemoryAvailable') ?? []);
     if (memory?.status !== 'Unknown') return [];
     return [{ about: `connection ${connection}${place}`, state: 'Unknown', sentence: memory.message }];
   });

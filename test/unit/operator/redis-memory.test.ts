@@ -80,8 +80,10 @@ describe('the message', () => {
     });
   });
 
-  test('points at results if nothing else explains the memory', () => {
-    expect(judgeRedisMemory(servers, []).message).toMatch(/minutes\. Raise maxmemory, or store fewer results/);
+  test('points at results and other applications if nothing else explains the memory', () => {
+    expect(judgeRedisMemory(servers, []).message).toMatch(
+      /minutes\. Raise maxmemory, or store fewer results.*other applications/,
+    );
   });
 });
 

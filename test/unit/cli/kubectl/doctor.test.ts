@@ -51,6 +51,22 @@ test.each([
   expect((await performed(examine, { answer: forbidden })).out).toMatch(line);
 });
 
+test('a Redis whose limit is unknown is named once for its connection, and is no fault', async () => {
+  const memory = { type: 'RedisMemoryAvailable', status: 'Unknown', reason: 'NoMemoryLimit', message: 'set maxmemory' };
+  // The operator has not judged the first queue yet.
+  const queues = [[], [memory], [memory]].map((conditions, at) => ({
+    metadata: { name: `q${at}`, namespace: 'ml' },
+    spec: { connection: 'main' },
+    status: { conditions },
+  }));
+  const answer = ({ path }: KubeRequest): object => {
+    if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
+    return listOf(path.endsWith('/taskqueues') ? queues : []);
+  };
+  const { out, code } = await performed(examine, { answer });
+  expect([out.match(/\w+ +connection .*/g), code]).toEqual([['Unknown  connection main: set maxmemory'], 0]);
+});
+
 test('a task that died is named once for each cause, also when nothing is broken now', async () => {
   const failures = [
     ['WorkerLost', 'out of memory (limit 1Gi): its worker started again'],
