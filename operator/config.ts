@@ -56,6 +56,8 @@ export interface Config {
   readonly namespaceChoosesUser: boolean;
   /** How many ended runs of each namespace stay findable, and for how long. */
   readonly history: { readonly maxRuns: number; readonly maxAgeMs: number };
+  /** How long Redis keeps records of finished work at most. Absent: each has its own lifetime. */
+  readonly recordsMaxAgeMs?: number;
   /** The PostgreSQL that keeps all of them as well. Undefined if there is none. */
   readonly historyUrl: string | undefined;
   /** The file of its authority, if its Secret has one. The file need not exist. */
@@ -95,6 +97,7 @@ export function parseConfig(env: Environment): Config {
     allowedPodLabels: parseList(env['ARPEGGIO_ALLOWED_POD_LABELS'] ?? '', ','),
     namespaceChoosesUser: parseBoolean(env, 'ARPEGGIO_NAMESPACE_CHOOSES_USER', false),
     history: parseHistory(env),
+    ...defined({ recordsMaxAgeMs: parseAge(env, 'ARPEGGIO_RECORDS_MAX_AGE') }),
     historyUrl: parseHistoryUrl(env),
     historyCaFile: env['ARPEGGIO_HISTORY_CA_FILE'],
     historyUrlFile: env['ARPEGGIO_HISTORY_URL_FILE'],
@@ -138,13 +141,19 @@ function parseCacheBounds(env: Environment): CacheBounds {
 }
 
 function parseHistory(env: Environment): Config['history'] {
-  const [runs, age] = ['ARPEGGIO_HISTORY_MAX_RUNS', 'ARPEGGIO_HISTORY_MAX_AGE'] as const;
+  const runs = 'ARPEGGIO_HISTORY_MAX_RUNS';
   const maxRuns = Number(env[runs] ?? 2_000);
-  const maxAgeMs = parseDurationMs(env[age] ?? '720h') ?? 0;
   if (!Number.isInteger(maxRuns) || maxRuns < 0 || maxRuns > 50_000)
     throw new ConfigError(`${runs} is "${String(env[runs])}"; it is a whole number, 0 to 50000`);
-  if (maxAgeMs < 60_000) throw new ConfigError(`${age} is "${String(env[age])}"; it is a duration such as 30d or 12h`);
-  return { maxRuns, maxAgeMs };
+  return { maxRuns, maxAgeMs: parseAge(env, 'ARPEGGIO_HISTORY_MAX_AGE') ?? 30 * 86_400_000 };
+}
+
+function parseAge(env: Environment, name: string): number | undefined {
+  const text = env[name];
+  if (text === undefined) return undefined;
+  const ageMs = parseDurationMs(text) ?? 0;
+  if (ageMs >= 60_000) return ageMs;
+  throw new ConfigError(`${name} is "${text}"; it is a duration such as 30d or 12h, and at least 1m`);
 }
 
 /** `PostgresHistory` says what is wrong with it. The operator works without a history. */

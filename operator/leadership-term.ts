@@ -112,7 +112,7 @@ function openParts({ isCertain, onTerm: _onTerm, tracing, ...shared }: TermOptio
       ...shared,
       connections,
       store: ports.pastRuns,
-      bounds: config.history,
+      bounds: { ...config.history, maxAgeMs: Math.min(config.history.maxAgeMs, config.recordsMaxAgeMs ?? Infinity) },
       areCopied: config.historyUrl !== undefined,
     },
     timesStepsIn: (namespace) => reflectors.workerPools.group(aheadGroup(namespace)).length > 0,

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { addPastRuns, readPastTimes } from '#io/history/redis/redis-history.ts';
 import { readMemory } from '#io/redis/read-memory.ts';
+import { renewKeys } from '#io/redis/renew-keys.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { OpenConnection } from './connections/connection-state.ts';
 import { openConnection } from './connections/open-connection.ts';
@@ -20,6 +21,8 @@ export interface TermPorts {
   readonly resultsOn: (connection: OpenConnection) => ResultStore;
   /** Absent if the stores keep ended runs for ever. */
   readonly retentionOn?: typeof retentionOnRedis;
+  /** Absent if keys never expire. */
+  readonly renewKeys?: typeof renewKeys;
   readonly pastRuns: RunHistoryOptions['store'];
   readonly readDepths: DepthReader;
   /** Absent if the servers have no memory to report. */
@@ -36,6 +39,7 @@ export const realPorts: TermPorts = {
   objectlessOn: storeOnRedis,
   resultsOn: resultsOnRedis,
   retentionOn: retentionOnRedis,
+  renewKeys,
   pastRuns: { add: addPastRuns, times: readPastTimes },
   readDepths: readFromBroker,
   readMemory,

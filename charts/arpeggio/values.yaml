@@ -50,6 +50,10 @@ history:
   maxAge: 720h
   postgresSecret: "" # a Secret beside the operator whose key url names a PostgreSQL, which keeps all of them for maxAge
 
+# What Redis keeps about finished work: attempts and their counts, logs, past runs and their costs. See docs/operate/redis-sizing.md.
+records:
+  maxAge: "" # such as 6h; empty leaves each record its own lifetime
+
 # Newer rules for the time zones of CronWorkflows than the operator's image has. See docs/operate/production.md.
 timeZones:
   configMap: "" # beside the operator, with ICU's file zoneinfo64.res

@@ -8,8 +8,8 @@ export interface KeyFamily {
   readonly cap: string;
   /** Default: Redis, when the key expires. */
   readonly deletedBy?: string;
-  /** How long a key may outlast its owner with default settings. 0: it is deleted. `Infinity`: it has no expiry. */
-  readonly lingerSeconds: number;
+  /** How long a key may outlast its owner with default settings. 0: it is deleted. Undefined only for keys that are not ours. */
+  readonly lingerSeconds: number | undefined;
   /** Its size has a bound that does not depend on the number of tasks and runs. */
   readonly isFixed?: true;
 }

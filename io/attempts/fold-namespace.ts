@@ -30,6 +30,7 @@ type ByName = ReadonlyMap<string, readonly EndedAttempt[]>;
 interface Folding {
   readonly kept: KeptAttempts;
   readonly nowMs: number;
+  readonly maxAgeMs: number;
   readonly writes: Write[];
   readonly ended: EndedAttempt[];
   /** Ends of attempts that were counted when they were given up. They are only listed. */
@@ -43,10 +44,10 @@ interface Folding {
 export async function foldNamespace(
   namespace: FoldedNamespace,
   batches: readonly NoteBatch[],
-  nowMs: number,
+  time: Pick<Folding, 'nowMs' | 'maxAgeMs'>,
 ): Promise<{ readonly writes: readonly Write[]; readonly byName: ByName; readonly cost: FoldedCost | undefined }> {
   const { kept } = namespace;
-  const folding: Folding = { kept, nowMs, writes: [], ended: [], late: [], tracebacks: new Map(), works: new Map() };
+  const folding: Folding = { kept, ...time, writes: [], ended: [], late: [], tracebacks: new Map(), works: new Map() };
   const { writes, works } = folding;
   await followWorkers(folding, namespace, batches);
   writes.push(['PEXPIRE', kept.keyOf('workers'), keptLimits.ageMs]);
@@ -71,7 +72,7 @@ async function addEnded(folding: Folding): Promise<ByName> {
   await Promise.all([addToProfiles(folding, byName), addToFailures(folding, byName), addToSteps(folding, byName)]);
   addToRings(folding);
   for (const part of ['names', 'profiles', 'failures', 'sizes', ...rings] as const)
-    writes.push(['PEXPIRE', kept.keyOf(part), keptLimits.ageMs]);
+    writes.push(['PEXPIRE', kept.keyOf(part), Math.min(folding.maxAgeMs, keptLimits.ageMs)]);
   return byName;
 }
 
@@ -129,16 +130,18 @@ function keepWorker(folding: Folding, pod: string, { worker, ended }: SilenceVer
 }
 
 /** Errors and tracebacks may quote users' data. They must not stay because other tasks succeed and keep the keys alive. */
-async function dropOld({ kept, nowMs, writes }: Folding): Promise<void> {
-  for (const name of rings) writes.push(ringWrite(ringOf(kept, name), undefined, nowMs));
+async function dropOld(folding: Folding): Promise<void> {
+  const { kept, nowMs, writes } = folding;
+  for (const name of rings) addToRing(folding, name, undefined);
   for (const [name, before] of await kept.read('failures')) {
     const groups = recentGroups(before, nowMs);
     if (groups.length < before.length) writes.push(['HSET', kept.keyOf('failures'), name, JSON.stringify(groups)]);
   }
 }
 
-function ringOf(kept: KeptAttempts, name: RingName): Parameters<typeof ringWrite>[0] {
-  return { key: kept.keyOf(name), sizes: kept.keyOf('sizes'), name };
+function addToRing({ kept, nowMs, maxAgeMs, writes }: Folding, name: RingName, entry: RingEntry | undefined): void {
+  const ring = { key: kept.keyOf(name), sizes: kept.keyOf('sizes'), name };
+  writes.push(ringWrite(ring, entry, nowMs - Math.min(maxAgeMs, keptLimits.ageMs)));
 }
 
 async function addToProfiles({ kept, nowMs, writes }: Folding, byName: ByName): Promise<void> {
@@ -161,8 +164,8 @@ async function addToFailures({ kept, nowMs, writes, tracebacks }: Folding, byNam
   }
 }
 
-async function addToSteps({ kept, nowMs, writes }: Folding, byName: ByName): Promise<void> {
-  const adding = tallyBySteps(byName, nowMs).map(async (step) => {
+async function addToSteps({ kept, nowMs, maxAgeMs, writes }: Folding, byName: ByName): Promise<void> {
+  const adding = tallyBySteps(byName, nowMs, maxAgeMs).map(async (step) => {
     const before = await kept.tallies(step, [...step.byName.keys()]);
     const fields = [...step.byName].flatMap(([name, tally]) => [
       name,
@@ -173,10 +176,11 @@ async function addToSteps({ kept, nowMs, writes }: Folding, byName: ByName): Pro
   await Promise.all(adding);
 }
 
-function addToRings({ kept, nowMs, writes, ended: first, late, tracebacks }: Folding): void {
+function addToRings(folding: Folding): void {
+  const { ended: first, late, tracebacks } = folding;
   const ended = first.concat(late);
   const add = (name: RingName, entries: readonly RingEntry[]): void => {
-    for (const entry of entries) writes.push(ringWrite(ringOf(kept, name), entry, nowMs));
+    for (const entry of entries) addToRing(folding, name, entry);
   };
   // A flood of merged calls must not push failures out of their ring.
   const isUsual = ({ state }: EndedAttempt): boolean => state === 'Succeeded' || state === 'Merged';

@@ -16,6 +16,8 @@ export interface TurnSurroundings {
   /** Gaps that the record itself does not show. */
   readonly noticed?: readonly RecordGap[];
   readonly nowMs: number;
+  /** Shortens the lifetime of attempts, their counts, and the costs of runs. */
+  readonly maxAgeMs?: number | undefined;
 }
 
 export interface FoldedTurn {
@@ -29,7 +31,7 @@ export interface FoldedTurn {
 
 /** Folds the oldest batches of a record into what is kept of each namespace, all or nothing. */
 export async function foldTurn(turns: RecordTurns, surroundings: TurnSurroundings): Promise<FoldedTurn> {
-  const { namespaceOf, nowMs } = surroundings;
+  const { namespaceOf, nowMs, maxAgeMs } = surroundings;
   const turn = await turns.take();
   const { hasMore } = turn;
   const batches = turn.batches.map(decodeBatch);
@@ -39,14 +41,14 @@ export async function foldTurn(turns: RecordTurns, surroundings: TurnSurrounding
   const span = spanOf(batches, nowMs);
   const gaps = gapsOf(turn, byNamespace, span, surroundings.noticed);
   const { sinceMs, gaps: known } = turn.progress ?? { sinceMs: span.firstMs, gaps: [] };
-  const progress = { sinceMs, readUntilMs: span.lastMs, gaps: withGaps(known, gaps, nowMs) };
+  const progress = { sinceMs, readUntilMs: span.lastMs, gaps: withGaps(known, gaps, nowMs), maxAgeMs };
   const isOwn = await turns.finish(turn, progress, writes);
   return isOwn ? { hasMore, ended, costs, gaps } : { hasMore, ended: new Map(), costs: new Map(), gaps: [] };
 }
 
 async function foldNamespaces(
   byNamespace: ReadonlyMap<string | undefined, readonly (NoteBatch | undefined)[]>,
-  { open, swept = [], idle = new Map(), nowMs }: TurnSurroundings,
+  { open, swept = [], idle = new Map(), nowMs, maxAgeMs = Infinity }: TurnSurroundings,
 ): Promise<Pick<FoldedTurn, 'ended' | 'costs'> & { readonly writes: readonly Write[] }> {
   const ended = new Map<string, ReadonlyMap<string, readonly EndedAttempt[]>>();
   const costs = new Map<string, FoldedCost>();
@@ -57,7 +59,7 @@ async function foldNamespaces(
     const own = (byNamespace.get(name) ?? []).filter((batch) => batch !== undefined);
     const judge = swept.includes(name) ? namespace.judge : undefined;
     const cost = namespace.cost && { ...namespace.cost, idle: idle.get(name) };
-    const folded = await foldNamespace({ ...namespace, judge, cost }, own, nowMs);
+    const folded = await foldNamespace({ ...namespace, judge, cost }, own, { nowMs, maxAgeMs });
     writes = writes.concat(folded.writes);
     ended.set(name, folded.byName);
     if (folded.cost !== undefined) costs.set(name, folded.cost);

@@ -82,10 +82,10 @@ export type Write = readonly ScriptArgument[];
 export function ringWrite(
   { key, sizes, name }: { readonly key: string; readonly sizes: string; readonly name: RingName },
   entry: RingEntry | undefined,
-  nowMs: number,
+  oldestMs: number,
 ): Write {
   const added = entry === undefined ? [] : [entry.atMs, entry.text];
-  return ['RING', key, sizes, name, ringBytes[name], nowMs - keptLimits.ageMs, ...added];
+  return ['RING', key, sizes, name, ringBytes[name], oldestMs, ...added];
 }
 
 export interface Turn {

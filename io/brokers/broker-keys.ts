@@ -81,6 +81,11 @@ export class BrokerKeys {
     return `${this.traffic}:direct:${queue}`;
   }
 
+  /** The queues that have or had a TaskQueue, by the second in which an operator last saw it (`expire-queues.lua`). */
+  get seenQueues(): string {
+    return `${this.#prefix}arp:queues`;
+  }
+
   /** How many messages workers have taken so far, by queue. */
   get taken(): string {
     return `${this.traffic}:taken`;
@@ -228,6 +233,11 @@ export class BrokerKeys {
     return `${this.#prefix}/${db}.${exchange}`;
   }
 
+  /** When kombu's temporary bindings end. The operator adds its own when it asks workers. */
+  get bindingDeadlines(): string {
+    return `${this.#prefix}_kombu.binding_deadlines`;
+  }
+
   /** The queues that get what is sent to one of kombu's exchanges. */
   binding(exchange: string): string {
     return `${this.#prefix}_kombu.binding.${exchange}`;
@@ -242,6 +252,11 @@ export interface Book {
 
 /** The longest list of bytes that wake workers. One is enough: a worker that wakes up wakes the next. */
 export const BELL_BYTES = 64;
+
+export const BELL_SECONDS = 86_400;
+
+/** How long the keys of a connection, a queue or a beat outlast their owner. Dead letters are among them, so it is long. */
+export const ORPHANED_SECONDS = 90 * 86_400;
 
 /** How many dead letters a queue keeps, the newest. */
 export const DEAD_LETTERS = limits.deadLetters;

@@ -38,7 +38,7 @@ const leastRuns = 1_000;
 export async function foldCost(
   around: CostSurroundings,
   works: ReadonlyMap<string, PodWork>,
-  { nowMs, writes }: { readonly nowMs: number; readonly writes: Write[] },
+  { nowMs, maxAgeMs, writes }: Omit<Turn, 'charges'>,
 ): Promise<FoldedCost> {
   const charges = new Charges();
   const accounts = await bookPods({ ...around, charges, nowMs }, works);
@@ -49,7 +49,7 @@ export async function foldCost(
     else kept.push(pod, JSON.stringify(account));
   }
   writes.push(...inParts('HSET', key, kept), ...inParts('HDEL', key, dropped), ['PEXPIRE', key, keptLimits.ageMs]);
-  const turn = { charges, nowMs, writes };
+  const turn = { charges, nowMs, maxAgeMs, writes };
   const [runs] = await Promise.all([addToRuns(around, turn), addToPools(around, turn)]);
   return { charges, runs, accounts, idle: around.idle };
 }
@@ -75,16 +75,20 @@ async function bookPods(
 interface Turn {
   readonly charges: Charges;
   readonly nowMs: number;
+  readonly maxAgeMs: number;
   readonly writes: Write[];
 }
 
-async function addToRuns(around: CostSurroundings, { charges, nowMs, writes }: Turn): Promise<Map<string, RunCost>> {
+async function addToRuns(around: CostSurroundings, turn: Turn): Promise<Map<string, RunCost>> {
+  const { charges, nowMs, maxAgeMs, writes } = turn;
   const { kept, history, rememberedOf, isLive } = around;
   const runs = new Map<string, RunCost>();
   if (charges.runs.size === 0) return runs;
   // Twice as many as the history has, because runs that were deleted before their end are not there.
   const most = Math.max(leastRuns, 2 * history.maxRuns);
-  const [before, surplus] = await Promise.all([kept.runs([...charges.runs.keys()]), kept.surplusRuns(most)]);
+  // The age of a past run counts from its end, which may come well after its last charge.
+  const oldestMs = nowMs - 2 * maxAgeMs;
+  const [before, surplus] = await Promise.all([kept.runs([...charges.runs.keys()]), kept.surplusRuns(most, oldestMs)]);
   const [texts, times, dropped] = [[] as string[], [] as string[], [] as string[]];
   const score = String(nowMs);
   for (const [run, steps] of charges.runs) {

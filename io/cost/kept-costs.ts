@@ -55,11 +55,15 @@ export class KeptCosts {
     return this.#read(this.keyOf(day), pools, (text) => addPoolUse(emptyPoolUse(), jsonIn(text) ?? undefined));
   }
 
-  /** The runs beyond the `most` that were charged last. None unless they are a tenth more, so that they go in bulk. */
-  async surplusRuns(most: number): Promise<readonly string[]> {
+  /**
+   * The runs beyond the `most` that were charged last, if they are a tenth more, so that they go in bulk. Otherwise those
+   * that were last charged before `oldestMs`.
+   */
+  async surplusRuns(most: number, oldestMs: number): Promise<readonly string[]> {
     const key = this.keyOf('order');
     const surplus = (await answered(this.#client.zcard(key))) - most;
-    return surplus <= most / 10 ? [] : answered(this.#client.zrange(key, '0', String(surplus - 1)));
+    if (surplus > most / 10) return answered(this.#client.zrange(key, '0', String(surplus - 1)));
+    return oldestMs > 0 ? answered(this.#client.zrangebyscore(key, 0, oldestMs)) : [];
   }
 
   async #read<Value>(

@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { decodeKeptLog, type KeptLog } from '#core/logs/kept-log.ts';
 import type { IdRange } from '#core/logs/id-ranges.ts';
-import { writeLogsLua } from '../brokers/lua-scripts.ts';
+import { trimLogsLua, writeLogsLua } from '../brokers/lua-scripts.ts';
 import { answered } from '../brokers/redis/answered.ts';
 import { isNotPermitted } from '../redis/not-permitted.ts';
 import { redisScript } from '../redis/redis-script.ts';
@@ -10,6 +10,7 @@ import { redisScript } from '../redis/redis-script.ts';
 export const logKeys = ['texts', 'index', 'sizes', 'ages'].map((part) => `arp:logs:{namespace}:${part}`);
 
 const writeLogs = redisScript(writeLogsLua);
+const trimLogs = redisScript(trimLogsLua);
 
 /** The kept logs of one namespace, in the Redis of the results. Throws `BrokerUnavailable`. */
 export class KeptLogs {
@@ -26,6 +27,10 @@ export class KeptLogs {
   async write(logs: readonly KeptLog[]): Promise<boolean> {
     const args = logs.flatMap((log) => [log.id, log.task, log.beganAtMs, log.state, log.text && JSON.stringify(log)]);
     return (await answered(writeLogs.run(this.#client, this.#keys, [...(await this.#readMemory()), ...args]))) === 1;
+  }
+
+  async deleteOlderThan(ageMs: number): Promise<void> {
+    while ((await answered(trimLogs.run(this.#client, this.#keys, [ageMs]))) !== 0);
   }
 
   /** `maxmemory` and `used_memory`, each empty if the server does not give it to this account. */

@@ -1,9 +1,8 @@
 -- Stores logs of attempts, and keeps those of one namespace within their bounds.
--- KEYS: texts (hash), index (sorted by text), bytes of each group, ages. ARGV: `maxmemory` and `used_memory` of INFO,
+-- ARGV: `maxmemory` and `used_memory` of INFO,
 -- which Redis Cloud does not offer to scripts, each empty if unknown. Then five for each log: id, task, start, state, and
 -- its JSON. Without JSON, what was saved while the attempt ran is removed. Returns 0 if Redis is too full for logs.
-local texts, index, sizes, ages = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-local nowMs = redis.call('TIME')[1] * 1000
+--include log-index.lua
 
 -- Results come first: logs take a twentieth of the memory at most, and none of its last tenth.
 local maxmemory, used = tonumber(ARGV[1]), tonumber(ARGV[2]) or 0
@@ -12,26 +11,6 @@ local isFull = (maxmemory or 0) > 0 and used > maxmemory * 0.9
 local limit = maxmemory or math.max(used, 30000000)
 local mostBytes = LOG_NAMESPACE_BYTES
 if limit > 0 then mostBytes = math.min(mostBytes, limit / 20) end
-
--- An entry is `group \n start \n id`. It stands in the index twice: after `g` as it is, and after `i` with the id first.
-local function parts(entry)
-  local group, start, id = string.match(entry, '^(.-)\n(.-)\n(.*)$')
-  return group, 'i' .. id .. '\n' .. start .. '\n' .. group
-end
-
-local function count(entry, group, textBytes, sign)
-  local bytes = sign * (textBytes + 4 * #entry + 400)
-  if tonumber(redis.call('ZINCRBY', sizes, bytes, group)) <= 0 then redis.call('ZREM', sizes, group) end
-  redis.call('HINCRBY', texts, 'bytes', bytes)
-end
-
-local function drop(entry)
-  local group, byId = parts(entry)
-  local textBytes = redis.call('HSTRLEN', texts, entry)
-  redis.call('ZREM', index, 'g' .. entry, byId)
-  redis.call('ZREM', ages, entry)
-  if redis.call('HDEL', texts, entry) == 1 then count(entry, group, textBytes, -1) end
-end
 
 -- A Redis that evicts keys may have taken one of the four.
 if redis.call('EXISTS', texts, index, sizes, ages) < 4 then redis.call('DEL', texts, index, sizes, ages) end
@@ -52,7 +31,7 @@ for at = 3, #ARGV, 5 do
   end
 end
 
-for _, entry in ipairs(redis.call('ZRANGEBYSCORE', ages, 0, nowMs - LOG_AGE_MS, 'LIMIT', 0, 500)) do drop(entry) end
+dropOlderThan(LOG_AGE_MS)
 
 -- The group that has most gives up its oldest, so a flood of one task does not push out the one failure of another.
 for _ = 1, 2000 do

@@ -14,7 +14,7 @@ export function claimKey(prefix: string): string {
 }
 
 /** A hash: the UID of the namespace that holds the claim, and when an operator last reported that the place is in use. */
-function useKey(prefix: string): string {
+export function claimUseKey(prefix: string): string {
   return `${prefix}arp:claim:use`;
 }
 
@@ -68,16 +68,16 @@ export async function claimDatabase(redis: Redis, prefix: string, namespace: str
 }
 
 export async function reportClaim({ redis, prefix }: ClaimedPlace, { namespace, uid }: Claimant): Promise<void> {
-  await report.run(redis, [claimKey(prefix), useKey(prefix)], [namespace, uid]);
+  await report.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace, uid]);
 }
 
 /** The UID of the namespace whose claim nobody seems to use any more. Undefined if the place is in use. */
 export async function abandonedBy({ redis, prefix }: ClaimedPlace): Promise<string | undefined> {
-  const uid = (await findAbandoned.run(redis, [useKey(prefix)], [ABANDONED_SECONDS])) as string | null;
+  const uid = (await findAbandoned.run(redis, [claimUseKey(prefix)], [ABANDONED_SECONDS])) as string | null;
   return uid === null || uid === '' ? undefined : uid;
 }
 
 /** Ends the claim of a namespace, if it still holds it. */
 export async function endClaim({ redis, prefix }: ClaimedPlace, namespace: string): Promise<void> {
-  await end.run(redis, [claimKey(prefix), useKey(prefix)], [namespace]);
+  await end.run(redis, [claimKey(prefix), claimUseKey(prefix)], [namespace]);
 }

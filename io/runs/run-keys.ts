@@ -72,3 +72,6 @@ export function run48Candidates(run48: string): readonly string[] {
   const salted = [1n, 2n, 3n].map((salt) => (low ^ (salt * 0x9e3779b97fn)) & 0xffffffffffn);
   return [run48, ...salted.map((bits) => shard + bits.toString(16).padStart(10, '0'))];
 }
+
+/** How long an ended run is remembered at least, so that a redelivered message does not start it or its steps again. */
+export const tombstoneSeconds = 600;

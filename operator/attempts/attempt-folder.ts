@@ -18,6 +18,7 @@ export interface FolderOptions extends CostFolderDeps {
   readonly newToken: () => string;
   /** The groups of namespaces that may use one record together. */
   readonly sharedConnections: readonly (readonly string[])[];
+  readonly recordsMaxAgeMs?: number;
 }
 
 type Sweep = Required<Pick<TurnSurroundings, 'swept' | 'noticed'>>;
@@ -88,6 +89,7 @@ export class AttemptFolder {
     const { telemetry } = this.#options;
     const { hasMore, ended, costs, gaps } = await foldTurn(this.#turns, {
       ...due,
+      maxAgeMs: this.#options.recordsMaxAgeMs,
       namespaceOf: (batch) => this.#namespaceOf(batch),
       open: (namespace) => this.#open(namespace, users),
     });

@@ -5,7 +5,7 @@ import type { Workflow } from '#core/resources/workflow.ts';
 import { nameOf } from '#io/kube/object.ts';
 import { droppedRunSeconds } from '#io/runs/run-keys.ts';
 import type { RunEnd, RunRetention } from '#io/runs/redis/retention/run-retention.ts';
-import { ignoresResult, sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
+import { ignoredResultsOf, ignoresResult, sentCanvasOf } from '../controllers/canvas/canvas-workflow.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import type { Job, JobDeps, JobScope } from './job.ts';
 
@@ -128,7 +128,7 @@ class RunCollector {
   #endOf(workflow: Workflow): RunEnd | undefined {
     const { home, rev, state } = workflow.status ?? {};
     if (isLive(workflow) || rev === undefined || home?.connection !== this.#scope.connection.ref.name) return undefined;
-    return { rev, hasSucceeded: state === 'Succeeded' };
+    return { rev, hasSucceeded: state === 'Succeeded', ignoredIds: ignoredResultsOf(workflow) };
   }
 
   /** A run that cannot be read must not hold up the others. */

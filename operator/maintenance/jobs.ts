@@ -11,6 +11,7 @@ import { foldRecords } from './fold-records.ts';
 import type { Job } from './job.ts';
 import { keepDeathCauses } from './keep-death-causes.ts';
 import { keepEngine } from './keep-engine.ts';
+import { keepKeysAlive } from './keep-keys-alive.ts';
 import { findStalledQueues, readDepths } from './read-depths.ts';
 import { readQueueFacts } from './read-queue-facts.ts';
 import { readdressStalled } from './readdress-stalled.ts';
@@ -21,6 +22,7 @@ import { returnLostMessages } from './return-lost-messages.ts';
 import { stopUnwantedTasks } from './stop-unwanted-tasks.ts';
 import { storeRevokes } from './store-revokes.ts';
 import { tendLines } from './tend-lines.ts';
+import { trimRecords } from './trim-records.ts';
 import { unregisterLostDataApi } from './unreachable-data-api.ts';
 import { watchRedisMemory } from './watch-redis-memory.ts';
 
@@ -45,9 +47,11 @@ export const jobs = {
   collectRuns,
   deleteStaleValues,
   dropOldDeadLetters,
+  keepKeysAlive,
   finishDrops,
   recordTrends,
   foldRecords,
+  trimRecords,
   copyPastRuns,
   rememberQueues,
   unregisterLostDataApi,

@@ -2,8 +2,8 @@
 
 _OPEN_LINES_LUA = r"""
 local function ring(bell)
-  redis.call('LPUSH', bell, '1')
-  redis.call('LTRIM', bell, 0, 64 - 1)
+  if redis.call('LPUSH', bell, '1') == 1 then redis.call('EXPIRE', bell, 86400)
+  else redis.call('LTRIM', bell, 0, 64 - 1) end
 end
 local function allowBoundedWrites(key) redis.pcall('DEL', key .. ':arp-probe') end
 local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
@@ -1360,6 +1360,7 @@ WITHDRAWN_KEY = "arp:marked"
 DEATHS_KEY = "arp:deaths"
 DEAD_LETTERS_KEY = "arp:dead:"
 BEAT_KEY = "arp:beat:"
+ORPHANED_SECONDS = 7776000
 SEND_AGAIN_KEY = "arp:back"
 QUEUE_RULES_KEY = "arp:traffic"
 KEPT_FAILURES_KEY = "arp:traffic:failed"
@@ -2993,8 +2994,8 @@ return tags
 """
 HAND_BACK_LUA = r"""
 local function ring(bell)
-  redis.call('LPUSH', bell, '1')
-  redis.call('LTRIM', bell, 0, 64 - 1)
+  if redis.call('LPUSH', bell, '1') == 1 then redis.call('EXPIRE', bell, 86400)
+  else redis.call('LTRIM', bell, 0, 64 - 1) end
 end
 local book, index = KEYS[1], KEYS[2]
 local moved, bells = 0, {}
@@ -3240,11 +3241,6 @@ return tonumber(before)
 WRITE_LOGS_LUA = r"""
 local texts, index, sizes, ages = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local nowMs = redis.call('TIME')[1] * 1000
-local maxmemory, used = tonumber(ARGV[1]), tonumber(ARGV[2]) or 0
-local isFull = (maxmemory or 0) > 0 and used > maxmemory * 0.9
-local limit = maxmemory or math.max(used, 30000000)
-local mostBytes = 16777216
-if limit > 0 then mostBytes = math.min(mostBytes, limit / 20) end
 local function parts(entry)
   local group, start, id = string.match(entry, '^(.-)\n(.-)\n(.*)$')
   return group, 'i' .. id .. '\n' .. start .. '\n' .. group
@@ -3261,6 +3257,16 @@ local function drop(entry)
   redis.call('ZREM', ages, entry)
   if redis.call('HDEL', texts, entry) == 1 then count(entry, group, textBytes, -1) end
 end
+local function dropOlderThan(ageMs)
+  local old = redis.call('ZRANGEBYSCORE', ages, 0, nowMs - ageMs, 'LIMIT', 0, 500)
+  for _, entry in ipairs(old) do drop(entry) end
+  return #old
+end
+local maxmemory, used = tonumber(ARGV[1]), tonumber(ARGV[2]) or 0
+local isFull = (maxmemory or 0) > 0 and used > maxmemory * 0.9
+local limit = maxmemory or math.max(used, 30000000)
+local mostBytes = 16777216
+if limit > 0 then mostBytes = math.min(mostBytes, limit / 20) end
 if redis.call('EXISTS', texts, index, sizes, ages) < 4 then redis.call('DEL', texts, index, sizes, ages) end
 for at = 3, #ARGV, 5 do
   local id, task = string.gsub(ARGV[at], '\n', ' '), string.gsub(ARGV[at + 1], '\n', ' ')
@@ -3277,7 +3283,7 @@ for at = 3, #ARGV, 5 do
     count(entry, group, #text, 1)
   end
 end
-for _, entry in ipairs(redis.call('ZRANGEBYSCORE', ages, 0, nowMs - 604800000, 'LIMIT', 0, 500)) do drop(entry) end
+dropOlderThan(604800000)
 for _ = 1, 2000 do
   if (tonumber(redis.call('HGET', texts, 'bytes')) or 0) <= mostBytes then break end
   local group = redis.call('ZREVRANGE', sizes, 0, 0)[1]
@@ -3948,6 +3954,7 @@ end
 function operations.turn()
   allowBoundedWrites(off)
   redis.call(ARGV[4] == '1' and 'SREM' or 'SADD', off, ARGV[3])
+  redis.call('EXPIRE', off, 7776000)
   noteFirst(ARGV[3])
 end
 

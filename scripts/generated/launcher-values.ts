@@ -29,7 +29,7 @@ import { routeAttribute } from '#core/from-celery/declared-options.ts';
 import { logLimits } from '#core/logs/kept-log.ts';
 import { canvasHeader } from '#core/sent-canvases/step-claim.ts';
 import { recordBytesKey, recordKey, writeNotesScript } from '#io/attempts/attempt-record.ts';
-import { BrokerKeys, DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
+import { BrokerKeys, ORPHANED_SECONDS, DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
 import { tagHead } from '#io/brokers/delivery-tag.ts';
 import { tellingHeaders } from '#io/brokers/rabbitmq/held-messages/call-of.ts';
 import { causeTimes, unknownCause } from '#core/deaths/death-cause.ts';
@@ -82,6 +82,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     DEATHS_KEY: keys.deaths,
     DEAD_LETTERS_KEY: keys.dead(''),
     BEAT_KEY: keys.beat,
+    ORPHANED_SECONDS,
     SEND_AGAIN_KEY: keys.back,
     QUEUE_RULES_KEY: keys.traffic,
     KEPT_FAILURES_KEY: keys.keptFailures,

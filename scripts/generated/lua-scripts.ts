@@ -17,7 +17,7 @@ import { logLimits } from '#core/logs/kept-log.ts';
 import { ignoredHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
 import {
-  BELL_BYTES,
+  BELL_BYTES, BELL_SECONDS, ORPHANED_SECONDS,
   BrokerKeys,
   MARKED_SECONDS,
   MAX_REVOKE_AGE_MS,
@@ -26,7 +26,7 @@ import {
 } from '#io/brokers/broker-keys.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#io/brokers/redis/list-contents.ts';
 import { ADMISSION_SHARE } from '#io/redis/full-redis.ts';
-import { afterlifeSeconds, droppedRunSeconds, RunKeys } from '#io/runs/run-keys.ts';
+import { afterlifeSeconds, droppedRunSeconds, RunKeys, tombstoneSeconds } from '#io/runs/run-keys.ts';
 import { ROOT } from '../command.ts';
 
 export const luaScriptsPath = 'io/brokers/lua-scripts.ts';
@@ -94,6 +94,8 @@ const ofTypeScript: Readonly<Record<string, string>> = {
   deleteRunResults: 'io/runs/redis/retention/delete-results.lua',
   deleteRun: 'io/runs/redis/retention/delete-run.lua',
   timesToLive: 'io/runs/redis/retention/times-to-live.lua',
+  expireQueues: 'io/brokers/redis/expire-queues.lua',
+  trimLogs: 'io/logs/trim-logs.lua',
   addPastRuns: 'io/history/redis/add-past-runs.lua',
   sendFromClient: 'io/brokers/redis/send-from-client.lua',
 };
@@ -125,6 +127,8 @@ const constants: Readonly<Record<string, number | string>> = {
   ...{ YIELDED_HEADER: yieldedHeader, UNBEGUN_HEADER: unbegunHeader, DEATHS_HEADER: deathsHeader },
   ...{ PARKED_KEY: keys.parked(''), PARKED_QUEUES_KEY: keys.parkedQueues, UNPARKED_KEY: keys.unparked('') },
   ...{ WISHES_KEY: keys.wishes, UNIQUE_HEADER: uniqueHeader, MERGED_HEADER: mergedHeader },
+  BELL_SECONDS,
+  ORPHANED_SECONDS,
   MARKED_SECONDS,
   MAX_REVOKE_AGE_MS,
   BATCHING_KEY: keys.batching(''),
@@ -140,7 +144,7 @@ const constants: Readonly<Record<string, number | string>> = {
   SURVIVOR_POLL_MS,
   CANVAS_RECORD_KEY: new RunKeys('').record(''),
   RECORD_SECONDS: afterlifeSeconds,
-  TOMBSTONE_SECONDS: 600,
+  TOMBSTONE_SECONDS: tombstoneSeconds,
   ADMISSION_SHARE,
   DROPPED_RUN_SECONDS: droppedRunSeconds,
   MAX_RECORD_BYTES: limits.liveSmallBytes,

@@ -61,6 +61,20 @@ test('a run that has succeeded keeps no texts, and its tombstone only for redeli
   expect(await client.ttl(keys.record(run.run48))).toBeLessThanOrEqual(600);
 });
 
+test('a canvas that has failed keeps its own copies for a retry, and no duplicates of its results', async () => {
+  const { client, store, retention } = storesOf('sent');
+  const { run, fence } = await begun(store);
+  const records = [{ ...succeeded(1, text), slot: slot('Succeeded', { given: true }) }];
+  await store.advance(run, request(fence, 0, { records }));
+  await store.end(run);
+  const id = encodeTaskId({ ...run, round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });
+  const stored = encodeResultMeta({ id, status: 'SUCCESS', resultText: text, dateDone: null });
+  await client.mset(`celery-task-meta-${id}`, stored, 'celery-task-meta-ignored', stored);
+  await retention.compact(run.uid, { ...failed, ignoredIds: ['ignored'] });
+  expect(await client.mget(`celery-task-meta-${id}`, 'celery-task-meta-ignored')).toEqual([null, stored]);
+  expect((await store.read(run))?.kept.get(1)).toBe(text);
+});
+
 test('a run that is live, or newer than its status, is left as it is', async () => {
   const stores = storesOf('live');
   const { store, retention } = stores;

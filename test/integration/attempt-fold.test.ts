@@ -99,6 +99,29 @@ test('costs count once whoever ends a turn, and old runs make room unless they a
   ]);
 });
 
+test('records.maxAge shortens attempts, their counts and the costs of ended runs, and lists warn of it', async () => {
+  const { write, fold, kept, turns, client } = openPlace();
+  const [maxAgeMs, old, recent] = [600_000, 'a'.repeat(12), 'b'.repeat(12)];
+  const cost: CostSurroundings = {
+    ...{ kept: kept.costs, history: { maxRuns: 9, maxAgeMs: 86_400_000 }, overflowedAtMs: 0, holdsOf: () => [] },
+    ...{ podNamed: () => undefined, startOfRun: () => undefined, isLive: () => false, rememberedOf: () => undefined },
+  };
+  for (const [run48, atMs] of [
+    [old, nowMs - 3 * maxAgeMs],
+    [recent, nowMs],
+  ] as const) {
+    const id = encodeTaskId({ run48, round: 0, step: 0, member: 0, attempt: 0, kind: 'Message' });
+    await write([noteOf('add', { id, beganAtMs: atMs - 5, endedAtMs: atMs })], { atMs });
+    await fold({ open: () => Promise.resolve({ kept, cluster, cost }), nowMs: atMs, maxAgeMs });
+  }
+  expect(await client.zcard(kept.keyOf('succeeded'))).toBe(1);
+  expect([...(await kept.costs.runs([old, recent])).keys()]).toEqual([recent]);
+  const minute = { stepMs: 60_000, startMs: stepStart(nowMs, 60_000) };
+  expect(await client.pttl(kept.keyOf(minute))).toBeLessThanOrEqual(maxAgeMs + 60_000);
+  const asked = { namespace: 'ml', sinceMs: nowMs - 2 * maxAgeMs, inUseSinceMs: 0, nowMs };
+  expect(recordWarnings(await turns.look(), asked)).toEqual([expect.stringContaining('older than records.maxAge')]);
+});
+
 test.each([true, false])('an attempt that was lost and then ends counts once; its pod is there: %s', async (hasPod) => {
   const { write, fold, kept } = openPlace();
   const slow = noteOf('slow');

@@ -5,6 +5,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { decodeTaskId, shardOf } from '#core/base/task-id.ts';
 import type { WorkflowStatus } from '#core/resources/workflow-status.ts';
+import { ignoredResultsHeader } from '#core/sent-canvases/step-claim.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { readSlots, readTexts } from '#io/runs/redis/read-slots.ts';
 import type { RunningOperator } from '#operator/operator.ts';
@@ -12,6 +13,7 @@ import { chain, nameOf, siteIn, type Site } from '../support/canvas-site.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { bytesOf, readInventory } from '../support/redis-inventory.ts';
 import { redisOfFile } from '../support/redis-of-file.ts';
+import { runMessage } from '../support/sent-canvas.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 import { openLabOnRedis, type LabOnRedis } from '../support/workflow-lab.ts';
 
@@ -35,6 +37,7 @@ let site: Site;
 const statuses = new Map<string, WorkflowStatus>();
 const uids = new Map<string, string>();
 const givenIds: string[] = [];
+const ignoredId = randomUUID();
 const foreignUid = randomUUID();
 
 const large = { task: 'large', args: [size] };
@@ -76,6 +79,14 @@ async function sendCanvas(name: string, last: string, queue: string, kind: 'smal
   return id;
 }
 
+async function sendIgnoring(): Promise<void> {
+  const id = randomUUID();
+  const canvas = chain({ task: 'add', args: [1], options: { task_id: ignoredId } }, signature('echo', 1));
+  const headers = new Map([[ignoredResultsHeader, stringifyJson([ignoredId])]]);
+  await redis.lpush('canvases', runMessage(canvas, { id, queue: 'canvases', headers }));
+  await site.untilEnd(id, 'SUCCESS');
+}
+
 async function sendTask(queue: string, task: string, more: object = {}): Promise<void> {
   const id = randomUUID();
   const texts = { argsText: stringifyJson([1]), kwargsText: stringifyJson({}) };
@@ -115,6 +126,7 @@ async function runEveryKindOfWork(): Promise<void> {
     sendCanvas('small', 'echo', 'patient', 'small'),
     sendCanvas('objectless', 'echo', 'patient', 'usual'),
     sendCanvas('sent', 'echo', 'canvases', 'usual'),
+    sendIgnoring(),
     sendCanvas('taken-over', 'fickle', 'patient', 'small'),
     lab.space.create('Workflow', 'live', { map: { task: 'add', range: 100, queue: 'nobody' } }),
   ]);
@@ -135,6 +147,8 @@ test('an ended run holds each result once', async () => {
   expect(await bytesOfRun('failed')).toBeGreaterThan(10 * size);
   // Its client has the large result under an id of its own.
   await expect.poll(() => bytesOfRun('sent'), patiently).toBeLessThan(size);
+  await expect.poll(() => bytesOfRun('taken-over'), patiently).toBeLessThan(size);
+  await expect.poll(() => redis.exists(`celery-task-meta-${ignoredId}`), patiently).toBe(0);
   expect(await redis.exists(`celery-task-meta-${statuses.get('sent')?.resultTaskId ?? ''}`)).toBe(1);
 });
 
@@ -190,10 +204,11 @@ test('when all objects are deleted, every key that is left is known and expires 
     (await readInventory(redis, queueNames))
       // The workers still run.
       .filter(({ family }) => family?.owner !== 'a pod')
-      .filter(({ family, secondsLeft }) => family === undefined || secondsLeft > family.lingerSeconds)
+      .filter(({ family, secondsLeft }) => secondsLeft > (family?.lingerSeconds ?? 0))
       .map(({ key, secondsLeft }) => `${key} ${secondsLeft}`);
   await expect.poll(leftOver, patiently).toEqual([]);
 
   expect([await resultsOf('sent'), await resultsOf('taken-over')]).toEqual([[], []]);
+  expect(await redis.ttl('arp:dead:limited')).toBeGreaterThan(89 * 86_400);
   expect(await redis.exists(givenIds.map((id) => `celery-task-meta-${id}`))).toBe(givenIds.length);
 });

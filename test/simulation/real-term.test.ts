@@ -76,6 +76,8 @@ test('every job works in a simulated leader, except those for servers that no wo
     'checkValueStore',
     'collectRuns',
     'deleteStaleValues',
+    'keepKeysAlive',
+    'trimRecords',
     'copyPastRuns',
   ]);
 });

@@ -26,6 +26,8 @@ export type BenchOptions = {
   readonly against: string | undefined;
   /** The folder with the product that is measured: this checkout, or that of `against`. */
   readonly checkout: string;
+  /** Values of the chart, as for `helm --set`. */
+  readonly chartValues?: readonly string[];
   /** Write all figures here as JSON. */
   readonly json: string | undefined;
   /** Profile operator, worker and API server into this folder. */

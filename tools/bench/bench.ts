@@ -59,7 +59,7 @@ async function start(options: BenchOptions, redisUrl: string, undo: Undo[], stop
   progress('starting a Kubernetes API server');
   const cluster = await startApiCluster();
   undo.push(() => cluster.stop());
-  const chart = await installChart(cluster, [], options.checkout);
+  const chart = await installChart(cluster, options.chartValues, options.checkout);
   const redis = new Redis(redisUrl);
   undo.push(() => redis.disconnect());
   const namespace = await openTestNamespace(cluster.api, 'bench', redisUrl);

@@ -23,6 +23,13 @@ export interface RecordProgress {
   /** All notes that were written before this time have been read. */
   readonly readUntilMs: number;
   readonly gaps: readonly RecordGap[];
+  /** The operator's `records.maxAge`, if it is set. */
+  readonly maxAgeMs?: number | undefined;
+}
+
+/** Since when attempts are known. */
+export function knownSinceMs({ sinceMs, maxAgeMs = Infinity }: RecordProgress, nowMs: number): number {
+  return Math.max(sinceMs, nowMs - maxAgeMs);
 }
 
 const mostGaps = 20;

@@ -15,13 +15,17 @@ export interface StepTallies extends TimeStep {
 }
 
 /** Counts attempts in the minute and in the hour in which they ended. One from a clock that is ahead counts now. */
-export function tallyBySteps(byName: ReadonlyMap<string, readonly EndedAttempt[]>, nowMs: number): StepTallies[] {
+export function tallyBySteps(
+  byName: ReadonlyMap<string, readonly EndedAttempt[]>,
+  nowMs: number,
+  maxAgeMs: number,
+): StepTallies[] {
   return countingSteps.flatMap(({ stepMs, reachMs }) => {
     const steps = new Map<number, StepTallies>();
     for (const [name, attempts] of byName) {
       for (const attempt of attempts) {
         const startMs = stepStart(Math.min(attempt.endedAtMs, nowMs), stepMs);
-        const keptMs = startMs + stepMs + reachMs - nowMs;
+        const keptMs = startMs + stepMs + Math.min(reachMs, maxAgeMs) - nowMs;
         const step = steps.get(startMs) ?? { stepMs, startMs, keptMs, byName: new Map<string, Tally>() };
         const tally = step.byName.get(name) ?? emptyTally();
         countIn(tally, attempt);

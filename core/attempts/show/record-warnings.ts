@@ -1,4 +1,4 @@
-import { gapCauses, type RecordProgress } from '../fold/record-gaps.ts';
+import { gapCauses, knownSinceMs, type RecordProgress } from '../fold/record-gaps.ts';
 import { timeOf } from './task-object.ts';
 
 export interface RecordState {
@@ -35,8 +35,7 @@ export function recordWarnings({ progress, unreadSinceMs = Infinity }: RecordSta
         `tasks between ${secondText(fromMs)} and ${secondText(untilMs + 999)} may be missing: ${gapCauses[cause]}`,
     );
   if (gaps.length > shownGaps) warnings.push(`the record has ${gaps.length - shownGaps} earlier gaps`);
-  if (progress !== undefined && startsLate(progress, asked))
-    warnings.push(`nothing is known of tasks before ${secondText(progress.sinceMs)}, when the record begins`);
+  if (progress !== undefined) warnings.push(...beginningWarnings(progress, asked));
   if (nowMs - unreadSinceMs > lateAfterMs) {
     const way = 'no operator has read the record since; kubectl arpeggio doctor looks for the cause';
     warnings.push(`this is the state of ${secondText(unreadSinceMs)}: ${way}`);
@@ -44,9 +43,13 @@ export function recordWarnings({ progress, unreadSinceMs = Infinity }: RecordSta
   return warnings;
 }
 
-/** Whether pools may have run tasks in the asked time before the record began, as after Redis lost its data. */
-function startsLate(progress: RecordProgress, { sinceMs, inUseSinceMs }: AskedTime): boolean {
-  return sinceMs !== undefined && Math.max(sinceMs, inUseSinceMs + recordStartGraceMs) < progress.sinceMs;
+/** Warns if pools may have run tasks in the asked time before the record begins, as after Redis lost its data. */
+function beginningWarnings(progress: RecordProgress, { sinceMs, inUseSinceMs, nowMs }: AskedTime): readonly string[] {
+  const knownMs = knownSinceMs(progress, nowMs);
+  if (sinceMs === undefined || Math.max(sinceMs, inUseSinceMs + recordStartGraceMs) >= knownMs) return [];
+  return knownMs === progress.sinceMs
+    ? [`nothing is known of tasks before ${secondText(knownMs)}, when the record begins`]
+    : [`tasks before ${secondText(knownMs)} may be missing: they are older than records.maxAge of the chart`];
 }
 
 export function secondText(ms: number): string {

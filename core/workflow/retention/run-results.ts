@@ -37,17 +37,21 @@ export function hasOnlyFirstAttempts(run: EndedRun): boolean {
   return run.head.round === 0 && startedTasks(run).every(({ slot }) => slot.attempt === 0);
 }
 
+/** The results that can stand for the run's copies. Those of a Celery client cannot, because it may `forget()` them. */
 export function succeededResults(run: EndedRun): readonly KeptResult[] {
+  const identity = identityOf(run);
   return startedTasks(run)
-    .filter(({ slot }) => slot.state === 'Succeeded')
+    .filter(({ slot }) => slot.state === 'Succeeded' && !hasGivenId(identity, slot))
     .map(({ at, id }) => ({ field: keptField(run.maps, at), id }));
 }
 
-/** The results that nobody reads once a run has succeeded, because its status names them by the client's ids. */
-export function duplicatesAtSuccess(run: EndedRun): readonly string[] {
+/** The results that nobody reads once a run has ended: its status names them by the client's ids, and a retry has the run's copies. */
+export function duplicatesAtEnd(run: EndedRun): readonly string[] {
   const identity = identityOf(run);
   const rootId = rootIdOf(identity);
-  return startedTasks(run).flatMap(({ slot, id }) => (hasGivenId(identity, slot) && id !== rootId ? id : []));
+  return startedTasks(run)
+    .filter(({ slot, id }) => slot.state === 'Succeeded' && hasGivenId(identity, slot) && id !== rootId)
+    .map(({ id }) => id);
 }
 
 /** `hasClientOutcome`: whether the client of a canvas has the outcome under its own id. */

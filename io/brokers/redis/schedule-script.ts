@@ -1,4 +1,4 @@
-import { BrokerKeys, MAX_REVOKE_AGE_MS, MESSAGES_A_CALL } from '../broker-keys.ts';
+import { BrokerKeys, MAX_REVOKE_AGE_MS, MESSAGES_A_CALL, ORPHANED_SECONDS } from '../broker-keys.ts';
 import {
   boundedWritesLua,
   discardsLua,
@@ -211,6 +211,7 @@ end
 function operations.turn()
   allowBoundedWrites(off)
   redis.call(ARGV[4] == '1' and 'SREM' or 'SADD', off, ARGV[3])
+  redis.call('EXPIRE', off, ${ORPHANED_SECONDS})
   noteFirst(ARGV[3])
 end
 

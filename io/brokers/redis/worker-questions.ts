@@ -53,7 +53,7 @@ export class WorkerQuestions implements AsksWorkers {
       return encodeControlRequest({ ...question, destination: undefined, pattern: undefined, reply }, randomUUID());
     });
     const channel = this.#keys.channel(this.#client.options.db ?? 0, controlExchange);
-    const keys = [binding, this.#keys.list('_kombu.binding_deadlines'), list, this.#keys.declared];
+    const keys = [binding, this.#keys.bindingDeadlines, list, this.#keys.declared];
     const args = [member, replyExchange, Date.now() + BINDING_MS, REPLIES_SECONDS, channel, ...messages];
     try {
       const heard = Number(await answered(askAll.run(this.#client, keys, args)));
@@ -71,7 +71,7 @@ export class WorkerQuestions implements AsksWorkers {
   rightsWanted(): string {
     const channel = this.#keys.channel(this.#client.options.db ?? 0, controlExchange);
     const replies = `${this.#keys.list('arpeggio-*')}.${replyExchange}`;
-    const keys = [this.#keys.binding(replyExchange), this.#keys.list('_kombu.binding_deadlines'), replies];
+    const keys = [this.#keys.binding(replyExchange), this.#keys.bindingDeadlines, replies];
     return [`&${channel}`, ...keys.map((key) => `~${key}`)].join(' ');
   }
 

@@ -79,6 +79,11 @@ export function objectlessKey(
   return `${prefix}arp:objectless:${namespaceUid}:${connection}:${name.toLowerCase()}`;
 }
 
+/** Stops deduplicating the runs that were added before this time, unless they are still stored. */
+export async function forgetRunNames(place: ObjectlessPlace, beforeMs: number): Promise<void> {
+  await answered(place.client.zremrangebyscore(objectlessKey(place, 'taken'), '-inf', `(${beforeMs}`));
+}
+
 /** Keeps runs without an object in the Redis of results. */
 export class RedisObjectlessStore implements ObjectlessStore {
   readonly namespaceUid: string;

@@ -1,4 +1,4 @@
-import { BELL_BYTES } from '../../brokers/broker-keys.ts';
+import { ringLua } from '../../brokers/lua-scripts.ts';
 import { withGroups } from './stored-reply.ts';
 import { storedLua, expandedLua } from './stored-lua.ts';
 
@@ -132,6 +132,7 @@ end
 if ARGV[3] ~= '' and known[2] == '' then redis.call('HSET', head, 'cancelled', ARGV[3]) end
 local rev = redis.call('HINCRBY', head, 'rev', 1)
 
+${ringLua}
 for i = firstQueue, firstQueue + (queues - 1) * 4, 4 do
   local list, bell, count, push = ARGV[i + 1], ARGV[i + 2], tonumber(ARGV[i + 3]), 'LPUSH'
   if count < 0 then count, push = -count, 'RPUSH' end
@@ -141,8 +142,7 @@ for i = firstQueue, firstQueue + (queues - 1) * 4, 4 do
   else
     if ARGV[i] ~= db then redis.call('SELECT', ARGV[i]) db = ARGV[i] end
     redis.call(push, list, unpack(ARGV, p, p + count - 1))
-    redis.call('LPUSH', bell, '1')
-    redis.call('LTRIM', bell, 0, ${BELL_BYTES - 1})
+    ring(bell)
   end
   p = p + count
 end

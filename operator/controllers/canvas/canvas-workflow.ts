@@ -1,3 +1,4 @@
+import { elements } from '#core/base/json-span.ts';
 import { limits } from '#core/base/limits.ts';
 import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/result-expiry.ts';
 import { decodeString } from '#core/celery/signature.ts';
@@ -7,6 +8,7 @@ import { canvasQueueAnnotation } from '#core/resources/canvas-queue-annotation.t
 import { canvasDefaults } from '#core/resources/queue-canvases.ts';
 import type { TaskQueue } from '#core/resources/task-queue.ts';
 import { baggageHeader, traceAnnotationsOf } from '#core/telemetry/trace.ts';
+import { ignoredResultsIn } from '#core/sent-canvases/step-claim.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { apiVersionOf, resources } from '#io/kube/resource.ts';
 import { workflowNameOf } from '#io/sent-canvases/run-names.ts';
@@ -17,12 +19,13 @@ const annotations = {
   queue: canvasQueueAnnotation,
   isInner: 'arpeggio.dev/celery-sent-by-task',
   ignoresResult: 'arpeggio.dev/celery-ignore-result',
+  ignoredResults: 'arpeggio.dev/celery-ignored-results',
   resultExpires: 'arpeggio.dev/celery-result-expires',
   largeBytes: 'arpeggio.dev/celery-canvas-bytes',
 } as const;
 
 /** The annotations of an object may have 256 KiB together. Tasks get longer stamps all the same. */
-const longestStamps = 16 * 1024;
+const maxAnnotationLength = 16 * 1024;
 
 /** A canvas that a Celery client sent, as its Workflow says. */
 export interface SentCanvas {
@@ -41,6 +44,14 @@ export function sentCanvasOf({ metadata }: KubeObject): SentCanvas | undefined {
 /** Whether the client sent the canvas with `ignore_result`, and so reads nothing under its id. */
 export function ignoresResult({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[annotations.ignoresResult] === 'true';
+}
+
+/** The client's ids of the tasks that have `ignore_result`, as far as it has named them. */
+export function ignoredResultsOf(workflow: KubeObject): readonly string[] {
+  if (sentCanvasOf(workflow) === undefined) return [];
+  return (elements(workflow.metadata.annotations?.[annotations.ignoredResults] ?? '') ?? []).flatMap(
+    (text) => decodeString(text) ?? [],
+  );
 }
 
 /** Whether a task of a run that was live has sent the canvas. That task may wait for it. */
@@ -88,10 +99,17 @@ export function buildWorkflow(
         ...(ignoreResult === true ? { [annotations.ignoresResult]: 'true' } : {}),
         ...(decodeResultExpiry(expiry) === undefined ? {} : { [annotations.resultExpires]: expiry }),
         ...(bytes < limits.largeCanvasBytes ? {} : { [annotations.largeBytes]: String(bytes) }),
+        ...ignoredResultsAnnotation(headers),
         ...trace,
-        ...(stamps === undefined || stamps.length > longestStamps ? {} : { [stampsAnnotation]: stamps }),
+        ...(stamps === undefined || stamps.length > maxAnnotationLength ? {} : { [stampsAnnotation]: stamps }),
       },
     },
     spec: { ttlAfterFinished, ...spec },
   } as KubeObject;
+}
+
+function ignoredResultsAnnotation(headers: TaskMessage['headers']): Readonly<Record<string, string>> {
+  const ids = ignoredResultsIn(headers);
+  const text = JSON.stringify(ids);
+  return ids.length === 0 || text.length > maxAnnotationLength ? {} : { [annotations.ignoredResults]: text };
 }

@@ -1,4 +1,5 @@
 import { keptLimits, otherTasks } from '#core/attempts/fold/kept-limits.ts';
+import { knownSinceMs } from '#core/attempts/fold/record-gaps.ts';
 import { unpackAttempts } from '#core/attempts/fold/recorded-attempt.ts';
 import { addTally, emptyTally } from '#core/attempts/fold/tally.ts';
 import type { TimeStep } from '#core/attempts/fold/time-steps.ts';
@@ -84,13 +85,13 @@ async function gather(
   all: Map<string, TaskFacts>,
   { kept, namespace, progress }: RecordLocation,
   steps: readonly TimeStep[],
-  { isWanted, withSeries }: Asked,
+  { isWanted, withSeries, nowMs }: Asked,
 ): Promise<readonly string[]> {
   const factsOf = (task: string): TaskFacts => {
     const key = `${namespace} ${task}`;
     const fresh = { namespace, task, steps: new Map(), releases: [], running: 0, lastAtMs: undefined };
     const facts = all.get(key) ?? { ...fresh, recordedSinceMs: Infinity };
-    facts.recordedSinceMs = Math.min(facts.recordedSinceMs, progress?.sinceMs ?? 0);
+    facts.recordedSinceMs = Math.min(facts.recordedSinceMs, progress === undefined ? 0 : knownSinceMs(progress, nowMs));
     all.set(key, facts);
     return facts;
   };

@@ -10,7 +10,7 @@ from typing import NamedTuple, Sequence
 from redis import Redis
 
 from ..pod import Pod
-from ..shared_with_operator import BEAT_KEY
+from ..shared_with_operator import BEAT_KEY, ORPHANED_SECONDS
 
 LEASE_SECONDS = 10
 
@@ -18,11 +18,15 @@ LEASE_SECONDS = 10
 SCRIPT = """
 local lease, cursors, outbox = KEYS[1], KEYS[2], KEYS[3]
 local operation, uid = ARGV[1], ARGV[2]
+local function renew()
+  for _, key in ipairs({cursors, outbox}) do redis.call('EXPIRE', key, ORPHANED_SECONDS) end
+end
 local holder = redis.call('HGET', lease, 'uid')
 if holder and holder ~= uid then return 'Other' end
 if operation == 'hold' then
   redis.call('HSET', lease, 'uid', uid, 'pod', ARGV[3], 'pool', ARGV[4], 'trouble', ARGV[5])
   redis.call('PEXPIRE', lease, ARGV[6])
+  renew()
   return holder and 'Held' or 'Taken'
 elseif operation == 'release' then
   redis.call('DEL', lease)
@@ -38,9 +42,10 @@ elseif operation == 'move' then
   if after == '' then redis.call('HDEL', cursors, name) else redis.call('HSET', cursors, name, after) end
   if messages ~= '' then redis.call('HSET', outbox, name, messages) end
   for i = 4, #KEYS do redis.call('LPUSH', KEYS[i], ARGV[i + 3]) end
+  renew()
 end
 return 'Done'
-"""
+""".replace('ORPHANED_SECONDS', str(ORPHANED_SECONDS))
 
 
 class Parcel(NamedTuple):

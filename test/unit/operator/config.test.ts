@@ -31,6 +31,7 @@ describe('the configuration', () => {
 
   test.each([
     { name: 'ARPEGGIO_DIVIDE_WORK', value: 'false', want: { dividesWork: false } },
+    { name: 'ARPEGGIO_RECORDS_MAX_AGE', value: '2m', want: { recordsMaxAgeMs: 120_000 } },
     { name: 'ARPEGGIO_BUSY_NAMESPACES', value: 'a,b', want: { busyNamespaces: ['a', 'b'] } },
     { name: 'ARPEGGIO_WATCH_NAMESPACES', value: 'a, b,', want: { watchNamespaces: ['a', 'b'] } },
     {
@@ -93,6 +94,7 @@ describe('the configuration', () => {
     { name: 'ARPEGGIO_CACHE_MAX_BYTES', value: '128Mi' },
     { name: 'ARPEGGIO_HISTORY_MAX_RUNS', value: '-1' },
     { name: 'ARPEGGIO_HISTORY_MAX_AGE', value: '30 days' },
+    { name: 'ARPEGGIO_RECORDS_MAX_AGE', value: '30s' },
     { name: 'ARPEGGIO_HEALTH_PORT', value: '70000' },
     { name: 'ARPEGGIO_LOG_LEVEL', value: 'loud' },
   ])('names $name when it is $value', ({ name, value }) => {

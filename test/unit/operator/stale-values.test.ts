@@ -2,11 +2,13 @@ import { expect, test } from 'vitest';
 import { deleteStaleValues } from '#operator/maintenance/delete-stale-values.ts';
 import { benchOf } from '../../support/job-bench.ts';
 
+const settings = { resultKeyPrefix: '', values: { url: 's3://results', tls: false, host: 'store', port: 9000 } };
+
 test('large values are looked for although Workflows are deleted all the time', async () => {
   let [looks, onDeleted]: [number, () => void] = [0, () => undefined];
   const connection = {
     ref: { namespace: 'ml', name: 'arpeggio' },
-    settings: { resultKeyPrefix: '', values: { url: 's3://results', tls: false, host: 'store', port: 9000 } },
+    settings,
     results: { smembers: () => Promise.resolve(((looks += 1), [])) },
   };
   const workflows = {
@@ -27,4 +29,24 @@ test('large values are looked for although Workflows are deleted all the time', 
   // Each look may list all Workflows of the cluster.
   expect(looks).toBeGreaterThanOrEqual(10);
   expect(looks).toBeLessThanOrEqual(12);
+});
+
+test('a run whose state stays hastens the scans for a minute only', async () => {
+  const run = '0a1b2c3d-0000-4000-8000-000000000000';
+  const scannedAtMs: number[] = [];
+  const results = {
+    smembers: () => Promise.resolve((scannedAtMs.push(bench.clock.nowMs()), [run])),
+    get: () => Promise.resolve(run),
+    exists: () => Promise.resolve(1),
+  };
+  const reflectors = { workflows: { list: () => [], subscribe: () => () => undefined } };
+  const objectless = { without: (uids: string[]) => uids };
+  const bench = benchOf({ deleteStaleValues }, { reflectors, objectless, config: {} });
+  const connection = { ref: { namespace: 'ml', name: 'arpeggio' }, settings, results };
+  bench.open(connection);
+  for (let seconds = 0; seconds < 400; seconds += 1) await bench.clock.turn(1_000);
+  bench.end();
+  const [firstMs = 0] = scannedAtMs;
+  expect(scannedAtMs.map((ms) => (ms - firstMs) / 1_000)).toEqual([0, 10, 20, 30, 40, 50, 60, 360]);
+  expect(bench.logged).toEqual([]);
 });

@@ -202,7 +202,7 @@ def steady(seconds: int) -> "dict[str, int]":
         (10, "FAILURE", broken.delay),
         (15, "FAILURE", lambda: chain(text_part.s(0, 1000), broken.s(), noop.s()).apply_async()),
         (20, "SUCCESS", lambda: mapped(30, 1000)),
-        (30, "SUCCESS", lambda: chain(pause.si(4), text_part.si(0, 1000)).apply_async()),
+        (30, "SUCCESS", lambda: chain(pause.si(12), text_part.si(0, 1000)).apply_async()),
     ]
     waiting: list[tuple[ResultBase, str]] = []
     sent = wrong = 0

@@ -1,5 +1,6 @@
 // Runs a light, steady load with short retention on the benchmark's stage, and checks that Redis' memory stops growing.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { errorText } from '#core/base/error-text.ts';
 import { bytesOf, readInventory, type StoredKey } from '../../../test/support/redis-inventory.ts';
 import type { Bench } from '../../bench/bench.ts';
 import { withCanvasQueue } from '../../bench/canvas-queue.ts';
@@ -12,8 +13,9 @@ import { judgeGrowth, minMinutes, type Sample } from './judge-growth.ts';
 
 const canvasQueue = 'workflows';
 /** Slow and failed runs get Workflows. The others stay in Redis. */
-const canvases = { workflowAfter: '2s', ttlAfterFinished: '30s' };
+const canvases = { workflowAfter: '8s', ttlAfterFinished: '30s' };
 const resultExpiresSeconds = 60;
+const chartValues = ['records.maxAge=2m'];
 const samplesPerMinute = 4;
 
 interface Calls {
@@ -21,13 +23,26 @@ interface Calls {
   readonly wrong: number;
 }
 
+interface Reading {
+  readonly minute: number;
+  readonly usedBytes: number;
+  readonly keys: readonly StoredKey[];
+}
+
+/** Most of `used_memory` is the same in an empty Redis, so the smaller sums show a slow leak sooner. */
+const measures: Readonly<Record<string, (reading: Reading) => Sample['bytes']>> = {
+  used_memory: ({ keys, usedBytes }) => new Map([...bytesByFamily(keys), ['Redis itself', usedBytes - bytesOf(keys)]]),
+  'the size of all keys': ({ keys }) => bytesByFamily(keys),
+  'the size of the keys without a fixed cap': ({ keys }) => bytesByFamily(keys.filter(isUncapped)),
+};
+
 /** Resolves to whether the run has passed. */
 export async function endureMemory(minutes: number): Promise<boolean> {
   await installPrerequisites(['integration']);
   // `bench_app.py` reads it, in the client and in the worker.
   process.env['BENCH_RESULT_EXPIRES'] = String(resultExpiresSeconds);
   process.setMaxListeners(50);
-  const stage = new Stage(parseOptions([]).options, undefined);
+  const stage = new Stage({ ...parseOptions([]).options, chartValues }, undefined);
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const)
     process.once(signal, () => void stage.stop().then(() => process.exit(130)));
   try {
@@ -40,48 +55,70 @@ export async function endureMemory(minutes: number): Promise<boolean> {
 
 async function load(bench: Bench, minutes: number): Promise<boolean> {
   const { options, redis, redisUrl } = bench;
+  // These diagnostics count towards `used_memory`, and grow when the machine is busy.
+  await redis.config('SET', 'slowlog-log-slower-than', '-1', 'latency-tracking', 'no');
   const client = { options, redisUrl, queue: poolQueueInRedis, canvasQueue };
-  const [samples, unknown, calls] = [[] as Sample[], new Set<string>(), { sent: 0, wrong: 0 }];
-  let keys: readonly StoredKey[] = [];
-  const watch = async (minute: number): Promise<void> => {
-    for (let nth = 0; nth < samplesPerMinute; nth += 1) {
-      await sleep(60_000 / samplesPerMinute);
-      keys = await readInventory(redis, [poolQueueInRedis, canvasQueue]);
-      samples.push({ minute, bytes: bytesByFamily(keys.filter(({ family }) => family?.isFixed !== true)) });
-      for (const { key, family } of keys) if (family === undefined) unknown.add(key);
-    }
-  };
+  const [readings, clients] = [[] as Reading[], [] as Promise<Calls>[]];
+  const beganAtMs = performance.now();
   console.log(line('minute', 'keys', 'used_memory', 'capped', 'uncapped'));
   for (let minute = 0; minute < minutes; minute += 1) {
-    const [{ sent, wrong }] = await Promise.all([driveClient<Calls>(client, 'steady', [60]), watch(minute)]);
-    Object.assign(calls, { sent: calls.sent + sent, wrong: calls.wrong + wrong });
-    const used = Number(/^used_memory:(\d+)/m.exec(await redis.info('memory'))?.[1]);
-    const capped = bytesOf(keys.filter(({ family }) => family?.isFixed === true));
-    console.log(line(minute + 1, keys.length, kib(used), kib(capped), kib(bytesOf(keys) - capped)));
+    // Each client starts on time, also while the last still waits, so the load is the same on a busy machine.
+    clients.push(driveClient<Calls>(client, 'steady', [60]).catch(failedClient));
+    for (let nth = 1; nth <= samplesPerMinute; nth += 1) {
+      await sleep(Math.max(0, beganAtMs + (minute + nth / samplesPerMinute) * 60_000 - performance.now()));
+      readings.push(await readMemory(bench, minute));
+    }
+    console.log(minuteLine(readings.at(-1)!));
   }
   console.log('\nAt the end:');
-  for (const [family, bytes] of [...bytesByFamily(keys)].toSorted((one, other) => other[1] - one[1]).slice(0, 12))
-    console.log(`${line(kib(bytes))}  ${family}`);
+  const largest = [...bytesByFamily(readings.at(-1)?.keys ?? [])].toSorted((one, other) => other[1] - one[1]);
+  for (const [family, bytes] of largest.slice(0, 12)) console.log(`${line(kib(bytes))}  ${family}`);
+  const calls = await Promise.all(clients);
+  const sumOf = (count: keyof Calls): number => calls.reduce((sum, each) => sum + each[count], 0);
+  const unknown = new Set(readings.flatMap(({ keys }) => keys.flatMap(({ key, family }) => (family ? [] : key))));
   const faults = [
-    ...(calls.wrong > 0 ? [`${calls.wrong} of ${calls.sent} calls did not end as they should`] : []),
+    ...(sumOf('wrong') > 0 ? [`${sumOf('wrong')} of ${sumOf('sent')} calls did not end as they should`] : []),
     ...[...unknown].slice(0, 10).map((key) => `the key ${key} is in no family of core/redis-keys/`),
-    ...growthFaults(samples, minutes),
+    ...growthFaults(readings, minutes),
   ];
   for (const fault of faults) console.log(`✘ ${fault}`);
-  if (faults.length === 0) console.log(`✔ ${calls.sent} calls ended as they should, and every key is known`);
+  if (faults.length === 0) console.log(`✔ ${sumOf('sent')} calls ended as they should, and every key is known`);
   return faults.length === 0;
 }
 
-function growthFaults(samples: readonly Sample[], minutes: number): readonly string[] {
+function failedClient(error: unknown): Calls {
+  console.log(`A client has failed: ${errorText(error)}`);
+  return { sent: 1, wrong: 1 };
+}
+
+async function readMemory({ redis }: Bench, minute: number): Promise<Reading> {
+  // Before the inventory, whose commands fill a buffer in Redis.
+  const usedBytes = Number(/^used_memory:(\d+)/m.exec(await redis.info('memory'))?.[1]);
+  return { minute, usedBytes, keys: await readInventory(redis, [poolQueueInRedis, canvasQueue]) };
+}
+
+function minuteLine({ minute, usedBytes, keys }: Reading): string {
+  const uncapped = bytesOf(keys.filter(isUncapped));
+  return line(minute + 1, keys.length, kib(usedBytes), kib(bytesOf(keys) - uncapped), kib(uncapped));
+}
+
+function growthFaults(readings: readonly Reading[], minutes: number): readonly string[] {
   if (minutes < minMinutes) {
     console.log(`Growth was not judged: that needs --minutes ${minMinutes} or more`);
     return [];
   }
-  const { earlierBytes, laterBytes, isGrowing, byFamily } = judgeGrowth(samples);
-  const means = `${kib(earlierBytes)} in the first half after the warm-up, ${kib(laterBytes)} in the second`;
-  if (!isGrowing) console.log(`✔ the keys without a fixed cap have stopped growing: ${means}`);
-  const causes = byFamily.slice(0, 3).map(([family, bytes]) => `${family} by ${kib(bytes)}`);
-  return isGrowing ? [`the keys without a fixed cap still grow: ${means}; ${causes.join(', ')}`] : [];
+  return Object.entries(measures).flatMap(([name, measure]) => {
+    const samples = readings.map((reading) => ({ minute: reading.minute, bytes: measure(reading) }));
+    const { earlierBytes, laterBytes, isGrowing, byFamily } = judgeGrowth(samples);
+    const means = `${kib(earlierBytes)} in the first half after the warm-up, ${kib(laterBytes)} in the second`;
+    if (!isGrowing) console.log(`✔ ${name} has stopped growing: ${means}`);
+    const causes = byFamily.slice(0, 3).map(([family, bytes]) => `${family} by ${kib(bytes)}`);
+    return isGrowing ? [`${name} still grows: ${means}; ${causes.join(', ')}`] : [];
+  });
+}
+
+function isUncapped({ family }: StoredKey): boolean {
+  return family?.isFixed !== true;
 }
 
 function bytesByFamily(keys: readonly StoredKey[]): ReadonlyMap<string, number> {

@@ -2,11 +2,11 @@
 
 export interface Sample {
   readonly minute: number;
-  /** The bytes of each family that has no fixed cap, by its first key. */
+  /** The bytes of each family, by its first key. */
   readonly bytes: ReadonlyMap<string, number>;
 }
 
-/** The tombstones of small runs last for ten minutes, so memory rightly grows until then. */
+/** Tombstones and the names of ended runs last for ten minutes, so memory rightly grows until then. */
 const warmUpMinutes = 12;
 export const minMinutes = 20;
 /** Samples vary with the runs that await the garbage collector. An hour still shows a leak of 30 bytes for each canvas. */

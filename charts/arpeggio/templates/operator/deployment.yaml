@@ -105,6 +105,10 @@ spec:
               value: {{ int .Values.history.maxRuns | quote }}
             - name: ARPEGGIO_HISTORY_MAX_AGE
               value: {{ .Values.history.maxAge | quote }}
+            {{- with (.Values.records).maxAge }}
+            - name: ARPEGGIO_RECORDS_MAX_AGE
+              value: {{ . | quote }}
+            {{- end }}
             {{- with .Values.history.postgresSecret }}
             - name: ARPEGGIO_HISTORY_POSTGRES
               valueFrom:

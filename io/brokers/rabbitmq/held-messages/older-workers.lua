@@ -1,6 +1,6 @@
 -- FOR WORKERS OF 0.3.0 AND BEFORE, which know no keys of calls. Each runtime had keys of its own, and
 -- `worker.olderFormat` names those that this worker reads and writes as well. Once no such worker can be on a queue,
--- delete this file, every use of `older`, and the two keys in `sample-etas.ts`.
+-- delete this file, every use of `older`, and the keys in `sample-etas.ts` and `renew-keys.ts`.
 --
 --   older.notes      optional: a key without which `isOver` is false for a first delivery
 --   older.verdictOf  `Copy` or `Held` if an older worker has the message

@@ -5,7 +5,7 @@ import { recordIdOf, run48Of, shardOf } from '#core/base/task-id.ts';
 import { resultPlaces } from '#core/celery/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix } from '#core/celery/result-meta.ts';
 import {
-  duplicatesAtSuccess,
+  duplicatesAtEnd,
   hasNoFailure,
   hasOnlyFirstAttempts,
   resultsAtDeletion,
@@ -43,6 +43,8 @@ export interface RetentionOptions {
 export interface RunEnd {
   readonly rev: number;
   readonly hasSucceeded: boolean;
+  /** The client's ids of tasks with `ignore_result`. Their results go when no retry can follow. Default: none. */
+  readonly ignoredIds?: readonly string[];
 }
 
 export class RunRetention {
@@ -81,10 +83,11 @@ export class RunRetention {
   }
 
   /** Leaves one copy of each result. */
-  async compact(uid: string, { rev, hasSucceeded }: RunEnd): Promise<void> {
+  async compact(uid: string, { rev, hasSucceeded, ignoredIds = [] }: RunEnd): Promise<void> {
     const run = await readSlots({ ...this.#options, uid });
     if (run?.head.rev === rev) {
-      if (hasSucceeded && hasNoFailure(run)) return this.#dropCopies(run);
+      if (!(await this.#deleteResults(run, duplicatesAtEnd(run)))) return;
+      if (hasSucceeded && hasNoFailure(run)) return this.#dropCopies(run, ignoredIds);
       if (!(await this.#replaceCopies(run))) return;
     }
     await this.#change(scripts.finishCompaction, uid, run, [rev, '', '']);
@@ -117,8 +120,8 @@ export class RunRetention {
     return head !== '' && mayHaveEnded(head);
   }
 
-  async #dropCopies(run: EndedRun): Promise<void> {
-    if (!(await this.#deleteResults(run, duplicatesAtSuccess(run)))) return;
+  async #dropCopies(run: EndedRun, ignoredIds: readonly string[]): Promise<void> {
+    if (!(await this.#deleteResults(run, ignoredIds))) return;
     const tombstone = hasOnlyFirstAttempts(run) ? this.#keys.record(run.run48) : '';
     await this.#change(scripts.finishCompaction, run.head.uid, run, [run.head.rev, '1', tombstone]);
   }

@@ -1,0 +1,35 @@
+-- Ends what queues leave behind once no operator has seen their TaskQueues for ORPHANED_SECONDS. Several connections may
+-- share these keys, so a queue that the caller lacks may still have a TaskQueue.
+-- KEYS: the queues by when they were last seen, those without a schedule, the counts of taken messages, the declarations.
+-- ARGV: what the keys of dead letters begin with, the same for bells, then the queues that have a TaskQueue.
+-- Returns for each other queue with dead letters its name, their number, and the seconds since it was seen.
+--include ../../redis/bounded-writes.lua
+local seen, off, taken, wishes = unpack(KEYS)
+local now, isPresent, orphans = tonumber(redis.call('TIME')[1]), {}, {}
+allowBoundedWrites(seen)
+for at = 3, #ARGV do
+  isPresent[ARGV[at]] = true
+  redis.call('ZADD', seen, now, ARGV[at])
+  redis.call('PERSIST', ARGV[1] .. ARGV[at])
+end
+-- Every deleted queue is in this set, also one that was deleted before 0.5.0.
+for _, queue in ipairs(redis.call('SMEMBERS', off)) do redis.call('ZADD', seen, 'NX', now, queue) end
+
+local flat = redis.call('ZRANGE', seen, 0, -1, 'WITHSCORES')
+for at = 1, #flat, 2 do
+  local queue, absentSeconds = flat[at], now - flat[at + 1]
+  if not isPresent[queue] then
+    -- Older workers give a bell no expiry.
+    for kind = 1, 2 do redis.call('EXPIRE', ARGV[kind] .. queue, ORPHANED_SECONDS - absentSeconds) end
+    local count = redis.call('LLEN', ARGV[1] .. queue)
+    if count > 0 then orphans[#orphans + 1] = {queue, count, absentSeconds} end
+  end
+  if absentSeconds >= ORPHANED_SECONDS then
+    redis.call('ZREM', seen, queue)
+    redis.call('SREM', off, queue)
+    redis.call('HDEL', taken, queue)
+    redis.call('HDEL', wishes, queue)
+  end
+end
+for _, key in ipairs(KEYS) do redis.call('EXPIRE', key, ORPHANED_SECONDS) end
+return orphans

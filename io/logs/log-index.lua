@@ -1,0 +1,31 @@
+-- The beginning of each script that changes the logs of a namespace.
+-- KEYS: texts (hash), index (sorted by text), bytes of each group, ages.
+local texts, index, sizes, ages = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
+local nowMs = redis.call('TIME')[1] * 1000
+
+-- An entry is `group \n start \n id`. It stands in the index twice: after `g` as it is, and after `i` with the id first.
+local function parts(entry)
+  local group, start, id = string.match(entry, '^(.-)\n(.-)\n(.*)$')
+  return group, 'i' .. id .. '\n' .. start .. '\n' .. group
+end
+
+local function count(entry, group, textBytes, sign)
+  local bytes = sign * (textBytes + 4 * #entry + 400)
+  if tonumber(redis.call('ZINCRBY', sizes, bytes, group)) <= 0 then redis.call('ZREM', sizes, group) end
+  redis.call('HINCRBY', texts, 'bytes', bytes)
+end
+
+local function drop(entry)
+  local group, byId = parts(entry)
+  local textBytes = redis.call('HSTRLEN', texts, entry)
+  redis.call('ZREM', index, 'g' .. entry, byId)
+  redis.call('ZREM', ages, entry)
+  if redis.call('HDEL', texts, entry) == 1 then count(entry, group, textBytes, -1) end
+end
+
+-- Drops some of the logs that are older, and returns how many.
+local function dropOlderThan(ageMs)
+  local old = redis.call('ZRANGEBYSCORE', ages, 0, nowMs - ageMs, 'LIMIT', 0, 500)
+  for _, entry in ipairs(old) do drop(entry) end
+  return #old
+end

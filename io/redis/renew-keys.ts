@@ -1,0 +1,55 @@
+// Renews the expiry of the keys that live as long as their connection, queue or pod, so that they end some time after it.
+import type { Redis } from 'ioredis';
+import { BrokerKeys, ORPHANED_SECONDS } from '../brokers/broker-keys.ts';
+import { expireQueuesLua } from '../brokers/lua-scripts.ts';
+import { RunKeys } from '../runs/run-keys.ts';
+import { claimKey, claimUseKey } from './claim.ts';
+import { redisScript } from './redis-script.ts';
+
+const expireQueues = redisScript(expireQueuesLua);
+/** ARGV: the keys. An account may lack the right to some of them, such as those of remote control. */
+const renew = redisScript(`for _, key in ipairs(ARGV) do redis.pcall('EXPIRE', key, ${ORPHANED_SECONDS}) end`);
+
+interface PrefixedClient {
+  readonly client: Redis;
+  readonly prefix: string;
+}
+
+export interface KeyOwner {
+  readonly broker: PrefixedClient;
+  readonly results: PrefixedClient;
+  /** Names the connection (`PoolApps.scope`). */
+  readonly scope: string;
+  /** The queues that have a TaskQueue, by their names on the wire. */
+  readonly queues: readonly string[];
+  /** The pods that may still run a worker. */
+  readonly podUids: readonly string[];
+}
+
+/** Dead letters of a queue that is not among the owner's. They expire `ORPHANED_SECONDS` after it was last seen. */
+export interface OrphanedLetters {
+  readonly queue: string;
+  readonly count: number;
+  readonly absentSeconds: number;
+}
+
+export async function renewKeys(owner: KeyOwner): Promise<readonly OrphanedLetters[]> {
+  const { broker, results, scope, queues, podUids } = owner;
+  const [keys, runKeys] = [new BrokerKeys(broker.prefix), new RunKeys(results.prefix)];
+  const claimsOf = ({ prefix }: PrefixedClient): string[] => [claimKey(prefix), claimUseKey(prefix)];
+  const fences = Array.from({ length: 256 }, (_, shard) => runKeys.fence(shard));
+  const ofOlderWorkers = ['attempts', 'done'].map((name) => `${broker.prefix}arp:${name}`);
+  const ofBroker = [keys.declared, keys.declaredByApps(scope), keys.nodes, keys.parkedQueues, ...ofOlderWorkers];
+  const ofPods = podUids.flatMap((uid) => [keys.counter(uid), keys.lives(uid)]);
+  const byQueue = [keys.seenQueues, `${keys.schedule}off`, keys.taken, keys.wishes];
+  const [orphans] = await Promise.all([
+    expireQueues.run(broker.client, byQueue, [keys.dead(''), keys.bell(''), ...queues]),
+    renew.run(broker.client, [], [...ofBroker, ...ofPods, ...claimsOf(broker), keys.bindingDeadlines]),
+    renew.run(results.client, [], [...fences, ...claimsOf(results)]),
+  ]);
+  return (orphans as [string, number, number][]).map(([queue, count, absentSeconds]) => ({
+    queue,
+    count,
+    absentSeconds,
+  }));
+}

@@ -1,0 +1,54 @@
+// Keeps the long-lived keys of a connection, its queues and pods from expiring, and warns of dead letters whose TaskQueue is gone.
+import { ORPHANED_SECONDS } from '#io/brokers/broker-keys.ts';
+import { nameOf } from '#io/kube/object.ts';
+import { connectionKeyOf } from '../connections/connection-state.ts';
+import { isEndedPod } from '../observed/pod-facts.ts';
+import { wireNameOf } from '../observed/routed-queue.ts';
+import type { Job } from './job.ts';
+
+const intervalMs = 3_600_000;
+/** One pass serves the TaskQueues that are created or deleted together. */
+const gatherMs = 1_000;
+const dayMs = 86_400_000;
+const expiryWarning =
+  'the TaskQueue of these dead letters is gone, so they will expire; create it again to keep, send or drop them';
+
+export const keepKeysAlive: Job = ({ ports: { renewKeys }, reflectors, log, nowMs }, scopesIn) => {
+  if (renewKeys === undefined) return undefined;
+  return {
+    close: reflectors.taskQueues.subscribe(({ key, object, previous }) => {
+      if (object?.metadata.uid !== previous?.metadata.uid)
+        for (const scope of scopesIn(nameOf(key).namespace)) scope.runWithin(gatherMs);
+    }),
+    onConnection: ({ connection: { ref, settings, brokerClient, results }, queues }) => {
+      const clients = {
+        broker: { client: brokerClient, prefix: settings.keyPrefix },
+        results: { client: results, prefix: settings.resultKeyPrefix },
+      };
+      let warnedAtMs = -Infinity;
+      const run = async (): Promise<number> => {
+        const pods = reflectors.pods
+          .list()
+          .filter((pod) => pod.metadata.namespace === ref.namespace && !isEndedPod(pod));
+        const owned = { queues: queues().map(wireNameOf), podUids: pods.flatMap(({ metadata }) => metadata.uid ?? []) };
+        const orphans = await renewKeys({ ...clients, ...owned, scope: connectionKeyOf(ref) });
+        // Another connection to the same Redis may have the TaskQueue. It would have renewed it by now.
+        const due = orphans.filter(({ absentSeconds }) => absentSeconds * 1_000 > 2 * intervalMs);
+        if (due.length === 0 || nowMs() - warnedAtMs < dayMs) return intervalMs;
+        warnedAtMs = nowMs();
+        for (const { queue, count, absentSeconds } of due) {
+          const expiresAt = new Date(nowMs() + (ORPHANED_SECONDS - absentSeconds) * 1_000).toISOString();
+          log.warn({ ...ref, queue, count, expiresAt }, expiryWarning);
+        }
+        return intervalMs;
+      };
+      // `everyMs` only follows a pass that has failed.
+      return {
+        run,
+        startsAtOnce: true,
+        everyMs: 60_000,
+        failure: { message: 'keys could not be renewed; trying again' },
+      };
+    },
+  };
+};

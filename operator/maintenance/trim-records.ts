@@ -1,0 +1,26 @@
+// Applies `records.maxAge` to the records that workers write: logs, and the names of recent runs. The operator trims attempts,
+// costs and past runs as it writes them.
+import { KeptLogs } from '#io/logs/kept-logs.ts';
+import { forgetRunNames } from '#io/objectless/redis/redis-objectless-store.ts';
+import { tombstoneSeconds } from '#io/runs/run-keys.ts';
+import { runOwnerOf } from '../engines/retention-on-redis.ts';
+import type { Job } from './job.ts';
+
+export const trimRecords: Job = ({ config: { recordsMaxAgeMs: maxAgeMs }, nowMs }) => {
+  if (maxAgeMs === undefined) return undefined;
+  return {
+    onConnection: ({ connection }) => {
+      const { ref, results: client, settings } = connection;
+      const prefix = settings.resultKeyPrefix;
+      const place = { client, prefix, namespaceUid: runOwnerOf(connection), connection: ref.name };
+      return {
+        everyMs: 15_000,
+        failure: { message: 'records beyond records.maxAge could not be deleted; trying again' },
+        run: async () => {
+          await new KeptLogs(client, prefix, ref.namespace).deleteOlderThan(maxAgeMs);
+          await forgetRunNames(place, nowMs() - Math.max(maxAgeMs, tombstoneSeconds * 1_000));
+        },
+      };
+    },
+  };
+};
