@@ -76,7 +76,7 @@ export function decodeControlRequest(raw: string): Result<ControlRequest, Decode
   }
   const [first, ...others] = stringsOf(body['destination']) ?? [];
   const destination = first === undefined ? undefined : [first, ...others];
-  const pattern = stringOf(body['pattern']);
+  const pattern = nonEmptyStringOf(body['pattern']);
   if (pattern !== undefined && body['matcher'] === 'pcre') {
     return malformed('MalformedBody', 'workers can be meant by nodename and by glob only');
   }
@@ -106,12 +106,12 @@ export function decodeControlReply(raw: string): ControlReply | undefined {
  */
 export function leavingNodename(raw: string): string | undefined {
   const event = bodyOf(messageOf(raw));
-  return event?.['sw_ident'] === ownIdent ? undefined : stringOf(event?.['hostname']);
+  return event?.['sw_ident'] === ownIdent ? undefined : nonEmptyStringOf(event?.['hostname']);
 }
 
 /** The nodename of the worker that sent this event. Undefined for anything else. Never throws. */
 export function nodenameIn(raw: string): string | undefined {
-  return stringOf(bodyOf(messageOf(raw))?.['hostname']);
+  return nonEmptyStringOf(bodyOf(messageOf(raw))?.['hostname']);
 }
 
 /** Whether the request addresses the worker with this nodename. */
@@ -181,6 +181,10 @@ function replyOf(body: Fields): ControlRequest['reply'] {
 function clockOf(message: Fields | undefined): Pick<ControlRequest, 'clock'> {
   const clock = objectOf(message?.['headers'])?.['clock'];
   return typeof clock === 'number' && clock > 0 ? { clock } : {};
+}
+
+function nonEmptyStringOf(value: unknown): string | undefined {
+  return value === '' ? undefined : stringOf(value);
 }
 
 function messageOf(raw: string): Fields | undefined {

@@ -4,11 +4,21 @@ import { BrokerKeys, ORPHANED_SECONDS } from '../brokers/broker-keys.ts';
 import { expireQueuesLua } from '../brokers/lua-scripts.ts';
 import { RunKeys } from '../runs/run-keys.ts';
 import { claimKey, claimUseKey } from './claim.ts';
+import { readMemory } from './read-memory.ts';
 import { redisScript } from './redis-script.ts';
 
 const expireQueues = redisScript(expireQueuesLua);
 /** ARGV: the keys. An account may lack the right to some of them, such as those of remote control. */
 const renew = redisScript(`for _, key in ipairs(ARGV) do redis.pcall('EXPIRE', key, ${ORPHANED_SECONDS}) end`);
+const persist = redisScript(`for _, key in ipairs(ARGV) do redis.pcall('PERSIST', key) end`);
+
+/** Under a `volatile-*` policy, an expiry makes a key evictable. A server that does not answer `INFO` may have one. */
+function mayEvict({ client }: PrefixedClient): Promise<boolean> {
+  return readMemory(client).then(
+    ({ evicts }) => evicts,
+    () => true,
+  );
+}
 
 interface PrefixedClient {
   readonly client: Redis;
@@ -42,10 +52,15 @@ export async function renewKeys(owner: KeyOwner): Promise<readonly OrphanedLette
   const ofBroker = [keys.declared, keys.declaredByApps(scope), keys.nodes, keys.parkedQueues, ...ofOlderWorkers];
   const ofPods = podUids.flatMap((uid) => [keys.counter(uid), keys.lives(uid)]);
   const byQueue = [keys.seenQueues, `${keys.schedule}off`, keys.taken, keys.wishes];
+  const [brokerEvicts, resultsEvict] = await Promise.all([mayEvict(broker), mayEvict(results)]);
   const [orphans] = await Promise.all([
-    expireQueues.run(broker.client, byQueue, [keys.dead(''), keys.bell(''), ...queues]),
-    renew.run(broker.client, [], [...ofBroker, ...ofPods, ...claimsOf(broker), keys.bindingDeadlines]),
-    renew.run(results.client, [], [...fences, ...claimsOf(results)]),
+    expireQueues.run(broker.client, byQueue, [keys.dead(''), keys.bell(''), brokerEvicts ? '1' : '0', ...queues]),
+    (brokerEvicts ? persist : renew).run(
+      broker.client,
+      [],
+      [...ofBroker, ...ofPods, ...claimsOf(broker), keys.bindingDeadlines],
+    ),
+    (resultsEvict ? persist : renew).run(results.client, [], [...fences, ...claimsOf(results)]),
   ]);
   return (orphans as [string, number, number][]).map(([queue, count, absentSeconds]) => ({
     queue,

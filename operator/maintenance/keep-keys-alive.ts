@@ -11,7 +11,7 @@ const intervalMs = 3_600_000;
 const gatherMs = 1_000;
 const dayMs = 86_400_000;
 const expiryWarning =
-  'the TaskQueue of these dead letters is gone, so they will expire; create it again to keep, send or drop them';
+  'these dead letters have no TaskQueue on this connection, and will expire unless another connection has it; create it again to keep, send or drop them';
 
 export const keepKeysAlive: Job = ({ ports: { renewKeys }, reflectors, log, nowMs }, scopesIn) => {
   if (renewKeys === undefined) return undefined;
@@ -25,18 +25,22 @@ export const keepKeysAlive: Job = ({ ports: { renewKeys }, reflectors, log, nowM
         broker: { client: brokerClient, prefix: settings.keyPrefix },
         results: { client: results, prefix: settings.resultKeyPrefix },
       };
-      let warnedAtMs = -Infinity;
+      let warnedAtMs = new Map<string, number>();
       const run = async (): Promise<number> => {
         const pods = reflectors.pods
           .list()
           .filter((pod) => pod.metadata.namespace === ref.namespace && !isEndedPod(pod));
         const owned = { queues: queues().map(wireNameOf), podUids: pods.flatMap(({ metadata }) => metadata.uid ?? []) };
         const orphans = await renewKeys({ ...clients, ...owned, scope: connectionKeyOf(ref) });
-        // Another connection to the same Redis may have the TaskQueue. It would have renewed it by now.
-        const due = orphans.filter(({ absentSeconds }) => absentSeconds * 1_000 > 2 * intervalMs);
-        if (due.length === 0 || nowMs() - warnedAtMs < dayMs) return intervalMs;
-        warnedAtMs = nowMs();
+        // The first warning comes at once, because a connection closes after its last TaskQueue. It is not repeated if
+        // another connection to the same Redis has the TaskQueue, and so keeps renewing it.
+        const due = orphans.filter(({ queue, absentSeconds }) => {
+          const lastMs = warnedAtMs.get(queue);
+          return lastMs === undefined || (nowMs() - lastMs >= dayMs && absentSeconds * 1_000 > 2 * intervalMs);
+        });
+        warnedAtMs = new Map([...warnedAtMs].filter(([name]) => orphans.some(({ queue }) => queue === name)));
         for (const { queue, count, absentSeconds } of due) {
+          warnedAtMs.set(queue, nowMs());
           const expiresAt = new Date(nowMs() + (ORPHANED_SECONDS - absentSeconds) * 1_000).toISOString();
           log.warn({ ...ref, queue, count, expiresAt }, expiryWarning);
         }

@@ -3369,7 +3369,13 @@ local function useReserve(key, share)
   allowBoundedWrites(key)
   return true
 end
-if ARGV[1] == 'Bounded' then allowBoundedWrites(ARGV[2]) else useReserve(ARGV[2]) end
+if ARGV[1] == 'Bounded' or ARGV[1] == 'AppBounded' then allowBoundedWrites(ARGV[2]) else useReserve(ARGV[2]) end
+local call = redis.call
+if ARGV[1] == 'AppBounded' or ARGV[1] == 'AppReserve' then
+  local probe = redis.pcall('SET', ARGV[2] .. ':arp-probe', '', 'XX')
+  if type(probe) == 'table' and probe.err then return probe end
+  call = redis.pcall
+end
 local replies, at = {}, 3
 while at <= #ARGV do
   local last = at + ARGV[at]
@@ -3377,7 +3383,7 @@ while at <= #ARGV do
     local lastKey = at + 3 + ARGV[at + 3]
     replies[#replies + 1] = scripts[ARGV[at + 2]]({unpack(ARGV, at + 4, lastKey)}, {unpack(ARGV, lastKey + 1, last)}) or false
   else
-    replies[#replies + 1] = redis.call(unpack(ARGV, at + 1, last))
+    replies[#replies + 1] = call(unpack(ARGV, at + 1, last))
   end
   at = last + 1
 end

@@ -40,7 +40,21 @@ test('what a deleted queue leaves ends after 90 days, unless its TaskQueue comes
   expect(await client.smembers('p:arp:eta:off')).toEqual(['back']);
 });
 
-test('the operator warns once a day of dead letters that will expire', async () => {
+test('a server that evicts keys gets no expiry, and loses those that it had', async () => {
+  const client = redis.client();
+  const side = { client, prefix: 'e:' };
+  const renew = () => renewKeys({ broker: side, results: side, scope: 's', queues: [], podUids: ['u'] });
+  await client.lpush('e:arp:dead:gone', 'letter');
+  await client.sadd('e:arp:eta:off', 'gone');
+  await client.mset('e:arp:i:u', 1, 'e:arp:fence:255', 1, 'e:arp:claim', 'ml');
+  await renew();
+  await client.config('SET', 'maxmemory-policy', 'volatile-lru');
+  await renew().finally(() => client.config('SET', 'maxmemory-policy', 'noeviction'));
+  const ttls = await Promise.all((await client.keys('e:*')).map((key) => client.ttl(key)));
+  expect(ttls).toEqual([-1, -1, -1, -1, -1, -1]);
+});
+
+test('the operator warns at once and then daily of dead letters that will expire', async () => {
   const orphans = [
     { queue: 'gone', count: 3, absentSeconds: ORPHANED_SECONDS - day },
     { queue: 'of-another-connection', count: 1, absentSeconds: 3_600 },
@@ -53,7 +67,7 @@ test('the operator warns once a day of dead letters that will expire', async () 
   for (let hour = 0; hour < 30; hour += 1) await bench.clock.turn(3_600_000);
   bench.end();
   const warning = { level: 'warn', fields: { queue: 'gone', count: 3 } };
-  expect(bench.logged).toMatchObject([warning, warning]);
+  expect(bench.logged).toMatchObject([warning, { fields: { queue: 'of-another-connection' } }, warning]);
 });
 
 test('records.maxAge deletes old logs, and the names of runs after ten minutes at the earliest', async () => {

@@ -233,7 +233,7 @@ describe.each([
       );
       for (const id of Object.keys(large)) expect(held.join()).toContain(id);
       // Only tasks wait, and not the thread that copies the state of a unique call.
-      expect(celery?.output()).not.toContain('the worker waits');
+      expect(celery?.output()).not.toContain('Redis is full, so the worker waits');
       await client.config('SET', 'maxmemory', 0);
       await expect.poll(() => resultsOf(Object.keys(large)), patiently).toEqual(large);
     },

@@ -1,13 +1,18 @@
 -- Ends what queues leave behind once no operator has seen their TaskQueues for ORPHANED_SECONDS. Several connections may
 -- share these keys, so a queue that the caller lacks may still have a TaskQueue.
 -- KEYS: the queues by when they were last seen, those without a schedule, the counts of taken messages, the declarations.
--- ARGV: what the keys of dead letters begin with, the same for bells, then the queues that have a TaskQueue.
+-- ARGV: what the keys of dead letters begin with, the same for bells, 1 if the server evicts keys, then the queues
+-- that have a TaskQueue.
 -- Returns for each other queue with dead letters its name, their number, and the seconds since it was seen.
 --include ../../redis/bounded-writes.lua
 local seen, off, taken, wishes = unpack(KEYS)
 local now, isPresent, orphans = tonumber(redis.call('TIME')[1]), {}, {}
+-- An expiry would let a server with a volatile-* policy evict the key. There, this script deletes it when it is due.
+local function expire(key, seconds)
+  if ARGV[3] == '1' and seconds > 0 then redis.call('PERSIST', key) else redis.call('EXPIRE', key, seconds) end
+end
 allowBoundedWrites(seen)
-for at = 3, #ARGV do
+for at = 4, #ARGV do
   isPresent[ARGV[at]] = true
   redis.call('ZADD', seen, now, ARGV[at])
   redis.call('PERSIST', ARGV[1] .. ARGV[at])
@@ -19,8 +24,9 @@ local flat = redis.call('ZRANGE', seen, 0, -1, 'WITHSCORES')
 for at = 1, #flat, 2 do
   local queue, absentSeconds = flat[at], now - flat[at + 1]
   if not isPresent[queue] then
+    expire(ARGV[1] .. queue, ORPHANED_SECONDS - absentSeconds)
     -- Older workers give a bell no expiry.
-    for kind = 1, 2 do redis.call('EXPIRE', ARGV[kind] .. queue, ORPHANED_SECONDS - absentSeconds) end
+    redis.call('EXPIRE', ARGV[2] .. queue, ORPHANED_SECONDS - absentSeconds)
     local count = redis.call('LLEN', ARGV[1] .. queue)
     if count > 0 then orphans[#orphans + 1] = {queue, count, absentSeconds} end
   end
@@ -31,5 +37,5 @@ for at = 1, #flat, 2 do
     redis.call('HDEL', wishes, queue)
   end
 end
-for _, key in ipairs(KEYS) do redis.call('EXPIRE', key, ORPHANED_SECONDS) end
+for _, key in ipairs(KEYS) do expire(key, ORPHANED_SECONDS) end
 return orphans

@@ -19,7 +19,12 @@ SCRIPT = """
 local lease, cursors, outbox = KEYS[1], KEYS[2], KEYS[3]
 local operation, uid = ARGV[1], ARGV[2]
 local function renew()
-  for _, key in ipairs({cursors, outbox}) do redis.call('EXPIRE', key, ORPHANED_SECONDS) end
+  -- Under a volatile-* policy, an expiry would let Redis evict these keys.
+  local info = redis.pcall('INFO', 'memory')
+  local mayEvict = type(info) ~= 'string' or string.find(info, 'maxmemory_policy:volatile', 1, true)
+  for _, key in ipairs({cursors, outbox}) do
+    if mayEvict then redis.call('PERSIST', key) else redis.call('EXPIRE', key, ORPHANED_SECONDS) end
+  end
 end
 local holder = redis.call('HGET', lease, 'uid')
 if holder and holder ~= uid then return 'Other' end

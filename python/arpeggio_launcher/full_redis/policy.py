@@ -1,8 +1,8 @@
 """Decides what becomes of each write that a full Redis has refused to this worker.
 
 Bookkeeping is bounded, so it is written at once. Results, new messages and a task's own keys may use the reserve.
-Beyond that, a task may write as much as the acknowledgement of its message will free, and otherwise waits. So neither
-Celery nor the task sees the refusal, which would become the failure of the task.
+Beyond that, a task may write as much as the acknowledgement of its message will free. Then results and messages wait,
+because a refusal would become the failure of the task. Of a task's own writes, only the acquisition of a lock waits.
 """
 
 from __future__ import annotations
@@ -19,6 +19,8 @@ from ..pod_status import log
 from ..servers import Servers
 from ..shared_with_operator import KEY_OVERHEAD_BYTES, STORE_IF_FREE_LUA
 from .refused_calls import (
+    APP_BOUNDED,
+    APP_RESERVE,
     BOUNDED,
     RESERVE,
     SCRIPT_COMMANDS,
@@ -48,6 +50,8 @@ APP_COMMANDS = {
     *('HGET', 'HSET', 'HSETNX', 'HMSET', 'HINCRBY', 'HDEL', 'LTRIM', 'LLEN'),
     *('SADD', 'SREM', 'ZADD', 'ZREM', 'ZREMRANGEBYSCORE', 'ZCARD'),
 }
+# Lua's `unpack` fails at about 8,000 values, which would leave a transaction half applied.
+MAX_APP_COMMAND_WORDS = 4_000
 
 
 class FullRedis:
@@ -72,6 +76,8 @@ class FullRedis:
         handler: Handler | None = getattr(pool, 'arpeggio_on_full', None)
         if handler or not current_task or not APP_COMMANDS.issuperset(call.names()):
             return handler
+        if any(len(words) > MAX_APP_COMMAND_WORDS for words, _ in call.commands):
+            return None
         return self._write_for_app if _server_of(pool) in (self._books_server, self._results_server) else None
 
     def pool_of_channel(self, get_pool: Callable[..., Any], channel: Channel, *args: Any, **kwargs: Any) -> Any:
@@ -105,29 +111,45 @@ class FullRedis:
         return self._write_or_wait(call, self._results_key, self._results_server == self._books_server)
 
     def _write_for_app(self, call: RefusedCall) -> list[Any]:
+        """Other writes than a lock's do not wait: the task may hold a lock that expires, or may not need the write."""
         is_beside_books = _server_of(call.client.connection_pool) == self._books_server
-        return self._write_or_wait(call, self._books_key if is_beside_books else self._results_key, is_beside_books)
+        own_key = self._books_key if is_beside_books else self._results_key
+        try:
+            replies = _try_reserve(call, own_key, APP_RESERVE)
+            if replies is None and is_beside_books and self._charge_to_message(call):
+                replies = run_in_script(call.client, call.commands, APP_BOUNDED, own_key)
+        except ResponseError:  # The app's account may not run the script, so nothing was written.
+            raise call.error from None
+        if replies is not None:
+            return replies
+        if not _acquires_lock(call):
+            raise call.error
+        return self._wait_for_reserve(call, own_key, APP_RESERVE)
 
     def _is_consumer(self) -> bool:
         """The consumer must not wait. It writes only the end and the errbacks of a message that it will acknowledge."""
         return not current_task and self._consumer == (os.getpid(), threading.get_ident())
 
     def _write_or_wait(self, call: RefusedCall, own_key: str, is_beside_books: bool) -> list[Any]:
-        replies = _try_reserve(call, own_key)
+        replies = _try_reserve(call, own_key, RESERVE)
         if replies is not None:
             return replies
         if is_beside_books and self._charge_to_message(call):
             return run_in_script(call.client, call.commands, BOUNDED, own_key)
+        return self._wait_for_reserve(call, own_key, RESERVE)
+
+    def _wait_for_reserve(self, call: RefusedCall, own_key: str, mode: str) -> list[Any]:
         who = f'{current_task.name}[{current_task.request.id}]' if current_task else 'the worker'
         log(
             f'Redis is full, so {who} waits with what it has to store or send. '
             'Raise maxmemory, delete stored results or purge a queue'
         )
+        replies: list[Any] | None = None
         pause = FIRST_PAUSE_SECONDS
         with suspend_gevent_limit():
             while replies is None:
                 self.waits.sleep(pause)
-                replies, pause = _try_reserve(call, own_key), min(2 * pause, MAX_PAUSE_SECONDS)
+                replies, pause = _try_reserve(call, own_key, mode), min(2 * pause, MAX_PAUSE_SECONDS)
         log(f'Redis has memory again, and {who} goes on')
         return replies
 
@@ -153,9 +175,14 @@ class FullRedis:
         return True
 
 
-def _try_reserve(call: RefusedCall, own_key: str) -> list[Any] | None:
+def _acquires_lock(call: RefusedCall) -> bool:
+    (words, _), *others = call.commands
+    return not others and (words[0] == 'SETNX' or (words[0] == 'SET' and 'NX' in words[3:]))
+
+
+def _try_reserve(call: RefusedCall, own_key: str, mode: str) -> list[Any] | None:
     try:
-        return run_in_script(call.client, call.commands, RESERVE, own_key)
+        return run_in_script(call.client, call.commands, mode, own_key)
     except ResponseError as error:
         if is_redis_full(error):
             return None

@@ -16,6 +16,8 @@ from ..shared_with_operator import RUN_COMMANDS_LUA
 
 # See `io/redis/bounded-writes.lua` and `io/redis/reserve.lua`.
 BOUNDED, RESERVE = 'Bounded', 'Reserve'
+# See `io/redis/run-commands.lua`.
+APP_BOUNDED, APP_RESERVE = 'AppBounded', 'AppReserve'
 SCRIPT_COMMANDS = ('EVAL', 'EVALSHA')
 
 # The words of a command, and the options with which redis-py parses its reply.
@@ -62,7 +64,7 @@ def execute_command(find: FindHandler, execute: Callable[..., Any], client: Redi
         handler = _handler_of(call, find)
         if handler is None:
             raise
-    return handler(call)[0]
+    return _raise_first_error(handler(call))[0]
 
 
 def execute_transaction(
@@ -77,7 +79,8 @@ def execute_transaction(
         handler = _handler_of(call, find) if is_repeatable else None
         if handler is None:
             raise
-    return handler(call)
+    raises_on_error = args[0] if args else kwargs.get('raise_on_error', True)
+    return _raise_first_error(handler(call)) if raises_on_error else handler(call)
 
 
 def run_in_script(client: Redis, commands: Sequence[Command], mode: str, own_key: str) -> list[Any]:
@@ -111,12 +114,21 @@ def _handler_of(call: RefusedCall, find: FindHandler) -> Handler | None:
     return handler if all(isinstance(each, str) and not each.startswith('#!') for each in sources) else None
 
 
+def _raise_first_error(replies: list[Any]) -> list[Any]:
+    for reply in replies:
+        if isinstance(reply, ResponseError):
+            raise reply
+    return replies
+
+
 def _source_of(client: Redis, words: Sequence[Any]) -> object:
     return words[1] if words[0] == 'EVAL' else client.connection_pool.arpeggio_scripts.get(words[1])
 
 
 def _parse(client: Redis, command: Command, reply: Any) -> Any:
     (name, *_), options = command
+    if isinstance(reply, ResponseError):
+        return reply
     if name == 'HGETALL':  # A script returns a list, also to a client that speaks RESP3 and expects a map.
         return dict(zip(reply[::2], reply[1::2]))
     callback = client.response_callbacks.get(name)

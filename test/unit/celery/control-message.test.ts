@@ -72,6 +72,7 @@ describe('a remote control request', () => {
     { why: 'an empty list means all, as in Celery', body: { destination: [] }, nodename: 'gpu@a', want: true },
     { why: 'one by name', body: { destination: ['gpu@a'] }, nodename: 'gpu@a', want: true },
     { why: 'not another', body: { destination: ['gpu@a'] }, nodename: 'gpu@b', want: false },
+    { why: 'all by an empty pattern', body: { pattern: '', matcher: 'glob' }, nodename: 'gpu@a', want: true },
     { why: 'some by glob', body: { pattern: 'gpu@*', matcher: 'glob' }, nodename: 'gpu@a', want: true },
     { why: 'a glob with a middle', body: { pattern: 'g*u@?-*z', matcher: 'glob' }, nodename: 'gpu@a-xyz', want: true },
     { why: 'a glob that ends too soon', body: { pattern: 'g*u@', matcher: 'glob' }, nodename: 'gpu@a', want: false },
