@@ -40,7 +40,7 @@ def read_rule(app: Celery, connection: Connection, queue: str) -> DirectRule | N
         store, prefix = Redis(connection_pool=channel.pool), getattr(channel, 'global_keyprefix', '')
     elif kind == 'amqp' and results:
         results_prefix = (app.conf.result_backend_transport_options or {}).get('global_keyprefix') or ''
-        store, prefix = results, books_prefix(results_prefix, connection.virtual_host or '/')
+        store, prefix = results, broker_prefix(results_prefix, connection.virtual_host or '/')
     else:
         return None
     text = store.hget(prefix + shared.DIRECT_RULE_KEY + queue, 'rule')
@@ -70,7 +70,7 @@ def has_redis_backend(app: Celery) -> bool:
     return any(each.__module__ == 'celery.backends.redis' for each in type(app.backend).__mro__)
 
 
-def books_prefix(results_prefix: str, vhost: str) -> str:
+def broker_prefix(results_prefix: str, vhost: str) -> str:
     """What the keys of a broker on RabbitMQ begin with (`booksPrefix` in `core/connection/amqp-broker.ts`)."""
     escaped = re.sub(r'[%\s*?\[\]\\^\x00-\x1f\x7f-\x9f]', lambda found: quote(found[0], safe=''), vhost)
     return results_prefix + shared.RABBITMQ_BOOKS_PREFIX.format(vhost=escaped)

@@ -27,12 +27,12 @@ PREFIX_KEYS = {'broker_transport_options': 'keyPrefix', 'result_backend_transpor
 
 
 class AppSettings:
-    def __init__(self, pod: Pod, servers: Servers, books_name: str) -> None:
+    def __init__(self, pod: Pod, servers: Servers, record_name: str) -> None:
         self._pod = pod
         self._servers = servers
         self.replaced = {**_for_delivery(pod, servers), **_for_broker(servers)}
         # Dictionaries of which the application keeps its other entries.
-        self.merged: dict[str, dict[str, Any]] = {'broker_transport_options': _broker_options(pod, servers, books_name)}
+        self.merged: dict[str, dict[str, Any]] = {'broker_transport_options': _broker_options(pod, servers, record_name)}
         results_options = dict(servers.results_sentinels, global_keyprefix=servers.results_prefix)
         # What reaches the result store of the connection.
         self.of_results = {**_for_results(servers), 'result_backend_transport_options': results_options}
@@ -108,13 +108,13 @@ class AppSettings:
                 self.other_prefixes.add(f'{theirs} ({secret_key})')
 
 
-def _broker_options(pod: Pod, servers: Servers, books_name: str) -> dict[str, Any]:
+def _broker_options(pod: Pod, servers: Servers, record_name: str) -> dict[str, Any]:
     if servers.is_rabbitmq:
         # Otherwise the next task of a chain is lost with a connection that breaks, without an error.
         return {'confirm_publish': True}
-    options: dict[str, Any] = {'visibility_timeout': TEN_YEARS_SECONDS, 'global_keyprefix': servers.books_prefix}
+    options: dict[str, Any] = {'visibility_timeout': TEN_YEARS_SECONDS, 'global_keyprefix': servers.broker_prefix}
     options['ack_emulation'] = True  # Without it, kombu would never remove a message from the books.
-    options.update({f'{key}_key': f'{key}:{books_name}' for key in ('unacked', 'unacked_index', 'unacked_mutex')})
+    options.update({f'{key}_key': f'{key}:{record_name}' for key in ('unacked', 'unacked_index', 'unacked_mutex')})
     if pod.secret('prioritySeparator'):
         options['sep'] = pod.secret('prioritySeparator')
     if pod.secret('prioritySteps'):

@@ -34,7 +34,7 @@ def trouble_with(servers: Servers) -> str | None:
 def _troubles(servers: Servers) -> Iterator[str]:
     if servers.rabbitmq_trust:
         yield from _refusal('the RabbitMQ', IN_SECRET.format('broker'), functools.partial(_greet_rabbitmq, servers))
-    stores = [('broker', servers.broker_url, servers.broker_sentinels, servers.connect_to_books)]
+    stores = [('broker', servers.broker_url, servers.broker_sentinels, servers.connect_to_in_flight_store)]
     stores.append(('results', servers.results_url, servers.results_sentinels, servers.connect_to_results))
     for key, url, sentinels, connect in stores:
         if sentinels and servers.sentinel_tls:

@@ -6,15 +6,15 @@ import json
 import time
 
 from . import shared_with_operator as shared
-from .books_of_held_messages import Books
+from .in_flight_record import InFlightRecord
 
 
-def keep_dead_letter(books: Books, queue: str, reason: str, why: str, text: str) -> None:
+def keep_dead_letter(in_flight: InFlightRecord, queue: str, reason: str, why: str, text: str) -> None:
     """`text` is the message as it would be in a Redis list."""
-    client = books.client
-    most = int(client.hget(books.prefix + shared.KEPT_FAILURES_KEY, queue) or shared.MOST_DEAD_LETTERS)
+    client = in_flight.client
+    most = int(client.hget(in_flight.prefix + shared.KEPT_FAILURES_KEY, queue) or shared.MOST_DEAD_LETTERS)
     at = time.strftime('%Y-%m-%dT%H:%M:%S.000Z', time.gmtime())
-    key = books.prefix + shared.DEAD_LETTERS_KEY + queue
+    key = in_flight.prefix + shared.DEAD_LETTERS_KEY + queue
     with client.pipeline() as pipe:
         pipe.lpush(key, json.dumps({'reason': reason, 'message': why, 'at': at, 'text': text}))
         pipe.ltrim(key, 0, most - 1).execute()

@@ -14,7 +14,7 @@ from kombu.utils.json import dumps
 
 from . import shared_with_operator as shared
 from .attempts.step_ids import is_of_workflow
-from .books_of_held_messages import Books
+from .in_flight_record import InFlightRecord
 from .dead_letters import keep_dead_letter
 from .endings.ending import Ending
 from .eta_schedule.entries import text_on_rabbit
@@ -24,8 +24,8 @@ from .unknown_task import unknown_task_in
 
 
 class FailedMessages:
-    def __init__(self, books: Books) -> None:
-        self._books = books
+    def __init__(self, in_flight: InFlightRecord) -> None:
+        self._in_flight = in_flight
 
     def keep(self, request: Request, ending: Ending) -> None:
         """A task that was given up is kept in any queue, like one that has killed too many workers."""
@@ -44,11 +44,11 @@ class FailedMessages:
         return on_unknown(consumer, body, message, error)
 
     def _write(self, message: Message, title: str, reason: str, why: str, *, needs_keep_failed: bool = False) -> None:
-        books = self._books
+        in_flight = self._in_flight
         try:
             queue = origin_of(message)
-            if not needs_keep_failed or books.client.hexists(books.prefix + shared.KEPT_FAILURES_KEY, queue):
+            if not needs_keep_failed or in_flight.client.hexists(in_flight.prefix + shared.KEPT_FAILURES_KEY, queue):
                 text = dumps(message._raw) if hasattr(message, '_raw') else text_on_rabbit(message, queue)
-                keep_dead_letter(books, queue, reason, why, text)
+                keep_dead_letter(in_flight, queue, reason, why, text)
         except Exception as trouble:  # Nothing may keep Celery from ending the task.
             log(f'{title} has failed, and no dead letter could be kept of it: {trouble!r}')

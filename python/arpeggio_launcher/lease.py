@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from celery.worker import state
 
 from . import shared_with_operator as shared
-from .books_of_held_messages import Books
+from .in_flight_record import InFlightRecord
 from .intake import Intake, routing_key_of
 from .loading_processes import LoadingProcesses
 from .orders import Orders
@@ -26,7 +26,7 @@ RENEW_SECONDS = 2
 @dataclass(eq=False)
 class Lease:
     pod: Pod
-    books: Books
+    in_flight: InFlightRecord
     orders: Orders
     intake: Intake
     isolation: Isolation
@@ -86,19 +86,19 @@ class Lease:
         return json.dumps({**report, **self.work.totals(), **({'isLoading': True} if self._was_loading else {})})
 
     def _exchange(self, report: str) -> None:
-        books, prefix = self.books, self.books.prefix
-        ended = list(books.to_remove)
-        with books.client.pipeline() as pipe:
-            pipe.pttl(books.rest_key)
+        in_flight, prefix = self.in_flight, self.in_flight.prefix
+        ended = list(in_flight.to_remove)
+        with in_flight.client.pipeline() as pipe:
+            pipe.pttl(in_flight.rest_key)
             pipe.exists(prefix + shared.WITHDRAWN_KEY)
             pipe.hgetall(prefix + shared.QUEUE_RULES_KEY)
-            pipe.set(books.lease_key, report, px=shared.LEASE_MS)
-            pipe.zadd(books.index_key, {shared.REPORTED_MEMBER: time.time()})
-            books.enlist(pipe)
+            pipe.set(in_flight.lease_key, report, px=shared.LEASE_MS)
+            pipe.zadd(in_flight.index_key, {shared.REPORTED_MEMBER: time.time()})
+            in_flight.register(pipe)
             for tag in ended:
-                books.remove(pipe, tag)
+                in_flight.remove(pipe, tag)
             rest_ms, has_withdrawn, queue_rules, *_ = pipe.execute()
-        books.to_remove.difference_update(ended)
-        books.held.difference_update(ended)
+        in_flight.to_remove.difference_update(ended)
+        in_flight.held.difference_update(ended)
         self.orders.update(rest_ms, bool(has_withdrawn), queue_rules)
-        books.early.renew()
+        in_flight.early.renew()

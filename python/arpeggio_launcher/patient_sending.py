@@ -19,7 +19,7 @@ from kombu import Connection, Producer
 from kombu.exceptions import OperationalError
 from redis.exceptions import DataError, NoPermissionError
 
-from .books_of_held_messages import Books
+from .in_flight_record import InFlightRecord
 from .on_rabbitmq.left_messages import leave_for_operator
 from .pod_status import log
 from .redis_errors import REDIS_ERRORS
@@ -35,8 +35,8 @@ MOST_REFUSALS = 30
 
 
 class PatientSending:
-    def __init__(self, books: Books, broker_url: str, leave_after_seconds: float | None) -> None:
-        self._books = books
+    def __init__(self, in_flight: InFlightRecord, broker_url: str, leave_after_seconds: float | None) -> None:
+        self._in_flight = in_flight
         self._own_places = places_of(broker_url)
         is_rabbitmq = broker_url.lower().startswith('amqp')
         self._leave_after_seconds = (leave_after_seconds or LEAVE_AFTER_SECONDS) if is_rabbitmq else math.inf
@@ -85,7 +85,7 @@ class PatientSending:
 
     def _leave(self, body: object, options: dict[str, Any]) -> bool:
         try:
-            return leave_for_operator(self._books, body, options)
+            return leave_for_operator(self._in_flight, body, options)
         except REDIS_ERRORS:
             return False
 

@@ -16,7 +16,7 @@ from celery.worker.consumer import Consumer
 from celery.worker.worker import WorkController
 
 from .app_routes import AppRoutes
-from .books_of_held_messages import open_books
+from .in_flight_record import open_in_flight_record
 from .celery_replacements import replacements_for
 from .certificate_check import wait_for_right_certificates
 from .certificate_rules import disable_strict_check_for_ca_file
@@ -53,8 +53,8 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
     wait_for_right_certificates(pod)
     servers = Servers(pod, os.environ)
     os.environ.update(servers.variables())
-    books = open_books(pod, servers)
-    parts = WorkerParts(pod, servers, books, guard)
+    in_flight = open_in_flight_record(pod, servers)
+    parts = WorkerParts(pod, servers, in_flight, guard)
     try:
         replacements = list(replacements_for(parts))
         missing = missing_targets(replacements)
@@ -63,7 +63,7 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
         replace_all(replacements)
         parts.logs.begin()
         _connect_signals(parts)
-        signals.celeryd_after_setup.connect(functools.partial(pass_on_launcher, books, words[1]), weak=False)
+        signals.celeryd_after_setup.connect(functools.partial(pass_on_launcher, in_flight, words[1]), weak=False)
         sys.argv = command_of(pod, words)
         with contextlib.closing(parts.schedule):
             return _run_celery()
@@ -73,7 +73,7 @@ def run_worker(pod: Pod, guard: HangGuard, words: list[str]) -> Any:
         parts.logs.close()
         parts.lease.end()
         parts.intake.end()
-        books.close()
+        in_flight.close()
 
 
 def _run_celery() -> Any:

@@ -9,7 +9,7 @@ from urllib.parse import SplitResult, unquote, urlencode, urlsplit
 from redis import Redis
 from redis.sentinel import Sentinel
 
-from arpeggio_celery.direct_rule import books_prefix
+from arpeggio_celery.direct_rule import broker_prefix
 
 from .plain_url import plain_url
 from .pod import Pod
@@ -36,7 +36,7 @@ class Servers:
         self.broker_sentinels = self._sentinel_options(self.broker_url, 'masterName')
         self.results_sentinels = self._sentinel_options(self.results_url, 'resultMasterName', 'masterName')
         self.results_prefix = pod.secret('resultKeyPrefix')
-        self.books_prefix = self._prefix_on_rabbitmq() if self.is_rabbitmq else pod.secret('keyPrefix')
+        self.broker_prefix = self._prefix_on_rabbitmq() if self.is_rabbitmq else pod.secret('keyPrefix')
 
     def variables(self) -> dict[str, str]:
         """Celery gets the URLs from the environment alone, so that no password is in the list of processes."""
@@ -45,7 +45,7 @@ class Servers:
         )
         return broker if self._pod.keeps_result_store else {**broker, 'CELERY_RESULT_BACKEND': self.results_url}
 
-    def connect_to_books(self) -> Redis:
+    def connect_to_in_flight_store(self) -> Redis:
         """The books are in the broker if that is a Redis, otherwise in the Redis of the results."""
         return self.connect_to_results() if self.is_rabbitmq else self._connect(self.broker_url, self.broker_sentinels)
 
@@ -88,7 +88,7 @@ class Servers:
         ).master_for(sentinels['master_name'])
 
     def _prefix_on_rabbitmq(self) -> str:
-        return books_prefix(self.results_prefix, unquote(urlsplit(self.broker_url).path[1:]) or '/')
+        return broker_prefix(self.results_prefix, unquote(urlsplit(self.broker_url).path[1:]) or '/')
 
 
 def places_in(url: str) -> list[SplitResult]:

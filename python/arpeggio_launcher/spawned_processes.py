@@ -15,7 +15,7 @@ from celery.app import trace
 from celery.app.utils import find_app
 from celery.worker.worker import WorkController
 
-from .books_of_held_messages import Books
+from .in_flight_record import InFlightRecord
 from .celery_replacements import replacements_for
 from .certificate_rules import disable_strict_check_for_ca_file
 from .devices import share_devices
@@ -28,12 +28,12 @@ from .unique.awaiting_calls import drop_headers
 from .worker_parts import WorkerParts
 
 
-def pass_on_launcher(books: Books, app_name: str, instance: WorkController, **_: object) -> None:
+def pass_on_launcher(in_flight: InFlightRecord, app_name: str, instance: WorkController, **_: object) -> None:
     """Hears `celeryd_after_setup`: the pool is made, and has no processes yet."""
     options = instance.pool.options
     arguments = options['initargs'] = _ArgumentsOfProcess(options['initargs'])
     # `PackedModules` of `pod_commands/bootstrap.py`, which installs itself where it is unpickled.
-    arguments.first = (globals()['__loader__'], _CallWhenUnpickled(enter_process, books.start, app_name))
+    arguments.first = (globals()['__loader__'], _CallWhenUnpickled(enter_process, in_flight.start, app_name))
 
 
 class _CallWhenUnpickled:
@@ -58,8 +58,8 @@ def enter_process(start: int, app_name: str) -> None:
     pod = Pod(os.environ)
     disable_strict_check_for_ca_file(pod)
     servers = Servers(pod, os.environ)
-    books = Books(servers.connect_to_books(), servers.books_prefix, pod, start, about='')
-    parts = WorkerParts(pod, servers, books, HangGuard(0))
+    in_flight = InFlightRecord(servers.connect_to_in_flight_store(), servers.broker_prefix, pod, start, about='')
+    parts = WorkerParts(pod, servers, in_flight, HangGuard(0))
     replace_all(list(replacements_for(parts)))
     parts.logs.join()
     apps: list[Celery] = []

@@ -9,7 +9,7 @@ from .app_settings import AppSettings
 from .attempts.observer import AttemptObserver
 from .attempts.record import Record, start_of_results
 from .attempts.stopping import Withdrawals
-from .books_of_held_messages import Books
+from .in_flight_record import InFlightRecord
 from .endings.conclusion import Conclusion
 from .endings.request_hook import RequestHook
 from .endings.requeues import Requeues
@@ -44,32 +44,32 @@ from .work_done import WorkDone
 
 
 class WorkerParts:
-    def __init__(self, pod: Pod, servers: Servers, books: Books, guard: HangGuard) -> None:
+    def __init__(self, pod: Pod, servers: Servers, in_flight: InFlightRecord, guard: HangGuard) -> None:
         self.pod = pod
         self.servers = servers
         self.guard = guard
-        self.settings = AppSettings(pod, servers, books.name)
+        self.settings = AppSettings(pod, servers, in_flight.name)
         self.second_store = SecondResultStore(servers, self.settings.of_results) if pod.keeps_result_store else None
-        self.full_redis = FullRedis(servers, books)
+        self.full_redis = FullRedis(servers, in_flight)
         self.locked_out = LockedOut()
         self.work = WorkDone()
         self.values = _value_store_of(pod)
-        self.survivors = Survivors(books)
+        self.survivors = Survivors(in_flight)
         self.canvas_steps = StepEndings(Claims(servers.connect_to_results(), servers.results_prefix))
-        self.screening = Screening(books, self.survivors, self.canvas_steps)
-        self.failed_messages = FailedMessages(books)
-        self.sending = PatientSending(books, servers.broker_url, pod.options.get('leaveSeconds'))
-        self.prepared = PreparedSending(self.sending, None if servers.is_rabbitmq else books.client)
-        orders, isolation = Orders(), Isolation(books)
+        self.screening = Screening(in_flight, self.survivors, self.canvas_steps)
+        self.failed_messages = FailedMessages(in_flight)
+        self.sending = PatientSending(in_flight, servers.broker_url, pod.options.get('leaveSeconds'))
+        self.prepared = PreparedSending(self.sending, None if servers.is_rabbitmq else in_flight.client)
+        orders, isolation = Orders(), Isolation(in_flight)
         self.intake: Intake = (
-            KeyedIntake(pod, books, orders, isolation, self.screening, start_of_results(servers.results_prefix))
+            KeyedIntake(pod, in_flight, orders, isolation, self.screening, start_of_results(servers.results_prefix))
             if servers.is_rabbitmq
-            else RedisIntake(pod, books, orders, isolation, self.screening)
+            else RedisIntake(pod, in_flight, orders, isolation, self.screening)
         )
         self.record = Record(servers.connect_to_results(), servers.results_prefix, pod)
         self.attempts = AttemptObserver(self.record, self.intake, pod.node_name)
         self.logs = LogKeeper(pod, servers)
-        self.requeues = Requeues(books, self.settings)
+        self.requeues = Requeues(in_flight, self.settings)
         conclusion = Conclusion(
             self.intake,
             self.attempts,
@@ -77,22 +77,22 @@ class WorkerParts:
             self.requeues,
             self.work,
             self.logs,
-            books.early,
+            in_flight.early,
             self.survivors,
             self.canvas_steps,
         )
         self.requests = RequestHook(conclusion, guard.note_request)
-        self.withdrawals = Withdrawals(books, orders)
+        self.withdrawals = Withdrawals(in_flight, orders)
         self.admission = Admission(
-            pod.slots, books, self.withdrawals, self.intake, isolation, self.requests, self.attempts, self.survivors
+            pod.slots, in_flight, self.withdrawals, self.intake, isolation, self.requests, self.attempts, self.survivors
         )
-        self.schedule = Schedule(books, pod.queues)
+        self.schedule = Schedule(in_flight, pod.queues)
         self.entries = (
             EntriesOnRabbit(pod.queues, self.intake)
             if servers.is_rabbitmq
-            else EntriesOnRedis(pod.queues, books.prefix)
+            else EntriesOnRedis(pod.queues, in_flight.prefix)
         )
-        self.lease = Lease(pod, books, orders, self.intake, isolation, self.work)
+        self.lease = Lease(pod, in_flight, orders, self.intake, isolation, self.work)
 
 
 def _value_store_of(pod: Pod) -> ValueStore | None:

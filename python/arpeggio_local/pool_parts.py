@@ -40,7 +40,7 @@ def _tell(attempt: Attempt) -> None:
         link.ask('note', id=record_id_of(step_id), text=text, order=attempt.order())
 
 
-class NoBooks:
+class NoInFlightRecord:
     """Stands for the intake and the dead letters. No message is lost here, and none outlives the command."""
 
     def queue_of(self, request: Request) -> str:

@@ -34,7 +34,7 @@ from . import link
 from .engine_time import seconds_of
 from .job_request import HOSTNAME, JobReader, fields_of
 from .output import end_lines
-from .pool_parts import LocalLargeResults, LocalRecord, LocalRequeues, LocalValues, NoBooks, read_kept
+from .pool_parts import LocalLargeResults, LocalRecord, LocalRequeues, LocalValues, NoInFlightRecord, read_kept
 from .task_attributes import has_own_store, keep_attributes, use_store_of_app
 
 BACKEND = 'arpeggio_local.result_backend:LocalBackend'
@@ -52,9 +52,9 @@ class Runner:
         self._reader = JobReader(app)
         self._undo = contextlib.ExitStack()
         record: Any = LocalRecord()
-        books: Any = NoBooks()
+        in_flight: Any = NoInFlightRecord()
         requeues = LocalRequeues({name for name, task in self._tasks.items() if task.acks_late})
-        conclusion = Conclusion(books, AttemptObserver(record, books, HOSTNAME), books, requeues, WorkDone())
+        conclusion = Conclusion(in_flight, AttemptObserver(record, in_flight, HOSTNAME), in_flight, requeues, WorkDone())
         self._hook = RequestHook(conclusion, lambda: None)
         self._prepare_celery()
 

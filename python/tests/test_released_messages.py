@@ -6,7 +6,7 @@ from kombu.message import Message
 from arpeggio_launcher.on_rabbitmq.held_messages import HeldMessages
 
 
-class Books:
+class InFlightRecord:
     """Keeps what it is told to prolong."""
 
     prolonged = None
@@ -29,11 +29,11 @@ class Books:
 
 @pytest.mark.parametrize(('done_seconds', 'over'), [(10, ['long.0']), (0, [])])
 def test_a_broken_connection_does_not_end_a_long_task_that_was_passed_on(done_seconds, over):
-    books = Books()
-    held = HeldMessages(books, 10)
+    in_flight = InFlightRecord()
+    held = HeldMessages(in_flight, 10)
     message = Message(b'', channel=SimpleNamespace(no_ack_consumers=None, basic_ack=lambda *_, **__: None))
-    message.book_tag = 'long.0'
+    message.record_tag = 'long.0'
     held.release(message)
     held.remove(message, done_seconds)
     held.doubt_acknowledgements()
-    assert books.prolonged == over
+    assert in_flight.prolonged == over

@@ -48,7 +48,7 @@ def test_celery_gets_one_spelling_of_a_url(pod_with, given, plain):
 @pytest.mark.parametrize(('path', 'vhost'), [('', '/'), ('/%2F', '/'), ('/a%20b*', 'a%20b%2A')])
 def test_the_books_of_a_rabbitmq_are_named_after_its_virtual_host(pod_with, path, vhost):
     servers = Servers(pod_with(broker=f'amqp://rabbit.invalid{path}', results=REDIS, resultKeyPrefix='ml:'), {})
-    assert servers.books_prefix == f'ml:arp:amqp:{vhost}:'
+    assert servers.broker_prefix == f'ml:arp:amqp:{vhost}:'
 
 
 def test_our_settings_win_and_the_app_keeps_its_other_transport_options(pod_with, monkeypatch):

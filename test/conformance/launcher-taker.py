@@ -3,7 +3,7 @@
 import json
 import sys
 
-from arpeggio_launcher.books_of_held_messages import open_books
+from arpeggio_launcher.in_flight_record import open_in_flight_record
 from arpeggio_launcher.on_redis.held_messages import HeldMessages
 from arpeggio_launcher.pod import Pod
 from arpeggio_launcher.redis_errors import REDIS_ERRORS
@@ -18,15 +18,15 @@ class Worker:
     def __init__(self, url, pod_uid, queues):
         env = {'ARPEGGIO_POD_UID': pod_uid, 'ARPEGGIO_QUEUES': ','.join(queues), 'CELERY_BROKER_URL': url}
         pod = Pod(env)
-        self.books = open_books(pod, Servers(pod, env))
-        self.held = HeldMessages(self.books)
+        self.in_flight = open_in_flight_record(pod, Servers(pod, env))
+        self.held = HeldMessages(self.in_flight)
         self.queues = queues
 
     def claim(self, most, at_work, ended=()):
         self.held.compare_record(list_of)
-        self.books.to_remove.update(ended)
+        self.in_flight.to_remove.update(ended)
         inputs = self.held.ask(self.queues, STEPS, most, at_work, False, ended)
-        pool = self.books.client.connection_pool
+        pool = self.in_flight.client.connection_pool
         connection = pool.get_connection()
         try:
             connection.send_command('EVAL', TAKE_FROM_REDIS_LUA, *inputs)
@@ -39,18 +39,18 @@ class Worker:
         return {'facts': facts, 'taken': [{**each._asdict(), 'text': each.text.decode()} for each in messages]}
 
     def end_and_claim(self, ended, most):
-        return {**self.claim(most, 0, ended), 'unconfirmed': sorted(self.books.to_remove)}
+        return {**self.claim(most, 0, ended), 'unconfirmed': sorted(self.in_flight.to_remove)}
 
     def end(self, tags):
         for tag in tags:
-            self.books.forget(tag)
+            self.in_flight.forget(tag)
 
     def hand_back(self, tags):
         self.held.give_up(tags)
         self.held.compare_record(list_of)
 
     def close(self):
-        self.books.client.connection_pool.disconnect()
+        self.in_flight.client.connection_pool.disconnect()
 
 
 def list_of(queue, text):
@@ -61,7 +61,7 @@ def list_of(queue, text):
 def answer(call):
     if call['do'] == 'open':
         worker = workers[call['worker']] = Worker(*call['with'])
-        return {'incarnation': worker.books.incarnation, 'book': worker.books.messages_key}
+        return {'incarnation': worker.in_flight.incarnation, 'book': worker.in_flight.messages_key}
     return getattr(workers[call['worker']], call['do'])(*call['with'])
 
 

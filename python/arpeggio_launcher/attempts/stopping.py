@@ -11,7 +11,7 @@ from celery.worker import state
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..intake import is_shutting_down
 from ..orders import Orders
 from ..running_tasks import snapshot_of
@@ -22,15 +22,15 @@ from .step_ids import given_step_of, is_step_id, replaced_step_of
 class Withdrawals:
     """The operator marks the ids of the tasks that it revokes."""
 
-    def __init__(self, books: Books, orders: Orders) -> None:
-        self._books = books
+    def __init__(self, in_flight: InFlightRecord, orders: Orders) -> None:
+        self._in_flight = in_flight
         self._orders = orders
 
     def among(self, ids: Iterable[str]) -> set[str]:
         asked = list(set(ids))
-        with self._books.client.pipeline(transaction=False) as pipe:
+        with self._in_flight.client.pipeline(transaction=False) as pipe:
             for each in asked:
-                pipe.zscore(self._books.prefix + WITHDRAWN_KEY, each)
+                pipe.zscore(self._in_flight.prefix + WITHDRAWN_KEY, each)
             return {each for each, score in zip(asked, pipe.execute()) if score is not None}
 
     def includes(self, request: Request) -> bool:

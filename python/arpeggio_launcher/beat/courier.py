@@ -90,7 +90,7 @@ class Courier:
 
         def note_push(queue: str, message: dict[str, Any], **_: object) -> None:
             name = channel._q_for_pri(queue, channel._get_message_priority(message, reverse=False))
-            pushes.append((self._servers.books_prefix + name, dumps(message)))
+            pushes.append((self._servers.broker_prefix + name, dumps(message)))
 
         def note_broadcast(*args: Any, **kwargs: Any) -> None:
             self._afterwards.append(functools.partial(broadcast, *args, **kwargs))

@@ -60,7 +60,7 @@ class _Beat:
         os.environ.update(self._servers.variables())
         self._settings = AppSettings(pod, self._servers, 'beat')
         signals.import_modules.connect(self._settings.put_into_app, weak=False)
-        self._ledger = Ledger(self._servers.connect_to_books(), self._servers.books_prefix, pod, app_name)
+        self._ledger = Ledger(self._servers.connect_to_in_flight_store(), self._servers.broker_prefix, pod, app_name)
         self._capture = Capture(self._servers.broker_url)
         self._sender: Sender | None = None
         self._must_stop = False

@@ -19,7 +19,7 @@ from ..shared_with_operator import MOST_DEATHS, ON_LOST_HEADER
 
 if TYPE_CHECKING:
     from ..app_settings import AppSettings
-    from ..books_of_held_messages import Books
+    from ..in_flight_record import InFlightRecord
 
 # Followed by the id and the retries of a task: how often it has run and gone back.
 RUNS_KEY = 'arp:requeued:'
@@ -29,8 +29,8 @@ MOST_REJECTIONS = 20
 
 
 class Requeues:
-    def __init__(self, books: Books, settings: AppSettings) -> None:
-        self._books = books
+    def __init__(self, in_flight: InFlightRecord, settings: AppSettings) -> None:
+        self._in_flight = in_flight
         self._settings = settings
 
     def is_late(self, task: Task) -> bool:
@@ -42,10 +42,10 @@ class Requeues:
         if most is None or most == 1:
             return most
         key = self._key_of(request)
-        with contextlib.suppress(*REDIS_ERRORS), self._books.client.pipeline() as pipe:
+        with contextlib.suppress(*REDIS_ERRORS), self._in_flight.client.pipeline() as pipe:
             runs: int = pipe.incr(key).expire(key, RUNS_SECONDS).execute()[0]
             if runs >= most:
-                self._books.client.delete(key)
+                self._in_flight.client.delete(key)
                 return runs
         return None
 
@@ -53,7 +53,7 @@ class Requeues:
         """A later call with the same id is counted anew."""
         if request.delivery_info.get('redelivered') or request.request_dict.get('redelivered'):
             with contextlib.suppress(*REDIS_ERRORS):
-                self._books.client.delete(self._key_of(request))
+                self._in_flight.client.delete(self._key_of(request))
 
     def _most_runs(self, request: Request, error: BaseException | None) -> int | None:
         if request.acknowledged or (isinstance(error, WorkerLostError) and ON_LOST_HEADER in request.request_dict):
@@ -64,4 +64,4 @@ class Requeues:
         return MOST_DEATHS if is_late else 1
 
     def _key_of(self, request: Request) -> str:
-        return f'{self._books.prefix}{RUNS_KEY}{request.id}.{request.request_dict.get("retries") or 0}'
+        return f'{self._in_flight.prefix}{RUNS_KEY}{request.id}.{request.request_dict.get("retries") or 0}'

@@ -16,7 +16,7 @@ from kombu.utils.json import dumps
 
 from ..attempts.step_ids import replaced_step_of, wire_id_of
 from ..intake import Intake
-from ..on_rabbitmq.book_entries import entry_of
+from ..on_rabbitmq.record_entries import entry_of
 from .schedule import Entry
 
 # RabbitMQ would mistake its own headers for news (`core/celery/amqp-message.ts`). kombu has decompressed the body.

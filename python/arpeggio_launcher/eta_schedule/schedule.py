@@ -9,7 +9,7 @@ import threading
 import time
 from typing import Any, Callable, NamedTuple, Sequence
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..intake import is_shutting_down
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
@@ -40,22 +40,22 @@ SendDue = Callable[[Sequence['tuple[str, bytes]']], Sequence['bool | None']]
 
 
 class Schedule:
-    def __init__(self, books: Books, queues: list[str]) -> None:
+    def __init__(self, in_flight: InFlightRecord, queues: list[str]) -> None:
         # How many messages `store` has got. A worker that does nothing else is still at work.
         self.offered = 0
-        self._books = books
+        self._in_flight = in_flight
         self._queues = queues
-        self._script = books.client.register_script(SCHEDULE_LUA)
+        self._script = in_flight.client.register_script(SCHEDULE_LUA)
         self._look_at = 0.0
         self._changed = threading.Condition()
         self._releasing = threading.Lock()
 
     def store(self, entry: Entry, delay_seconds: float) -> str:
         """Returns `Stored`, `Revoked` or `Off` (`StoreVerdict` in `io/brokers/schedule.ts`)."""
-        books = self._books
+        in_flight = self._in_flight
         self.offered += 1
         *place, text = entry
-        (verdict,) = self._call('store', books.messages_key, books.index_key, *place, delay_seconds * 1000, text)
+        (verdict,) = self._call('store', in_flight.messages_key, in_flight.index_key, *place, delay_seconds * 1000, text)
         self._look_within(delay_seconds)
         return str(verdict.decode())
 
@@ -111,4 +111,4 @@ class Schedule:
                 self._changed.notify()
 
     def _call(self, operation: str, *args: str | bytes | float) -> Any:
-        return self._script(args=[self._books.prefix, operation, *args])
+        return self._script(args=[self._in_flight.prefix, operation, *args])

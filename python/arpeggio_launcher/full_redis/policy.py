@@ -37,7 +37,7 @@ if TYPE_CHECKING:
     from kombu.transport.redis import Channel
     from redis import ConnectionPool
 
-    from ..books_of_held_messages import Books
+    from ..in_flight_record import InFlightRecord
 
 FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.1, 2.0
 PUSH_COMMANDS = ('LPUSH', 'RPUSH')
@@ -55,17 +55,17 @@ MAX_APP_COMMAND_WORDS = 4_000
 
 
 class FullRedis:
-    def __init__(self, servers: Servers, books: Books) -> None:
+    def __init__(self, servers: Servers, in_flight: InFlightRecord) -> None:
         self.waits = MemoryWaits()
-        self._books = books
+        self._in_flight = in_flight
         self._results_url = servers.results_url
         self._broker_places = places_of(servers.broker_url)
-        self._books_key, self._results_key = books.prefix + 'arp:probe', servers.results_prefix + 'arp:probe'
-        self._books_server = _server_of(books.client.connection_pool)
+        self._broker_key, self._results_key = in_flight.prefix + 'arp:probe', servers.results_prefix + 'arp:probe'
+        self._broker_server = _server_of(in_flight.client.connection_pool)
         self._results_server = _server_of(servers.connect_to_results().connection_pool)
         # The process and the thread of Celery's consumer.
         self._consumer: tuple[int, int] | None = None
-        handle_refusals(books.client.connection_pool, self._write_to_books)
+        handle_refusals(in_flight.client.connection_pool, self._write_in_flight_record)
 
     def note_consumer_thread(self, **_: object) -> None:
         self._consumer = os.getpid(), threading.get_ident()
@@ -92,23 +92,23 @@ class FullRedis:
             handle_refusals(pool, self._write_to_results)
         return pool
 
-    def _write_to_books(self, call: RefusedCall) -> list[Any]:
+    def _write_in_flight_record(self, call: RefusedCall) -> list[Any]:
         """Our scripts decide by themselves what they may write. Whoever pushes a message has another way to send it."""
         if call.names()[-1] in (*SCRIPT_COMMANDS, *PUSH_COMMANDS):
             raise call.error
-        return run_in_script(call.client, call.commands, BOUNDED, self._books_key)
+        return run_in_script(call.client, call.commands, BOUNDED, self._broker_key)
 
     def _write_to_broker(self, call: RefusedCall) -> list[Any]:
         """Besides tasks, kombu writes only bindings, locks and the replies of remote control."""
         is_task = any(words[0] in PUSH_COMMANDS and '.pidbox' not in str(words[1]) for words, _ in call.commands)
         if is_task and not self._is_consumer():
-            return self._write_or_wait(call, self._books_key, is_beside_books=True)
-        return run_in_script(call.client, call.commands, BOUNDED, self._books_key)
+            return self._write_or_wait(call, self._broker_key, is_on_broker_server=True)
+        return run_in_script(call.client, call.commands, BOUNDED, self._broker_key)
 
     def _write_to_results(self, call: RefusedCall) -> list[Any]:
         if self._is_consumer():
             return run_in_script(call.client, call.commands, BOUNDED, self._results_key)
-        return self._write_or_wait(call, self._results_key, self._results_server == self._books_server)
+        return self._write_or_wait(call, self._results_key, self._results_server == self._broker_server)
 
     def _write_for_app(self, call: RefusedCall) -> list[Any]:
         """Other writes than a lock's do not wait: the task may hold a lock that expires, or may not need the write."""
@@ -134,7 +134,7 @@ class FullRedis:
         replies = _try_reserve(call, own_key, RESERVE)
         if replies is not None:
             return replies
-        if is_beside_books and self._charge_to_message(call):
+        if is_on_broker_server and self._charge_to_message(call):
             return run_in_script(call.client, call.commands, BOUNDED, own_key)
         return self._wait_for_reserve(call, own_key, RESERVE)
 
@@ -159,7 +159,7 @@ class FullRedis:
         if request is None or not request.id:
             return False
         if not hasattr(request, 'arpeggio_message_bytes'):
-            task_id, entries = str(request.id).encode(), self._books.client.hvals(self._books.messages_key)
+            task_id, entries = str(request.id).encode(), self._in_flight.client.hvals(self._in_flight.messages_key)
             # Other messages may name this task, as their parent for example.
             request.arpeggio_message_bytes = min((len(each) for each in entries if task_id in each), default=0)
         # A value that replaces another counts once, so a task may report its progress any number of times.

@@ -21,9 +21,9 @@ from celery.worker.request import Request
 from kombu.message import Message
 
 from ..redis_errors import REDIS_ERRORS
-from .book_entries import tag_of
+from .record_entries import tag_of
 from .channel_probe import ChannelProbe
-from .message_books import RELEASED, Answer, MessageBooks, Verdict, may_be_copy
+from .rabbit_record import RELEASED, Answer, RabbitRecord, Verdict, may_be_copy
 from .record_batcher import RecordBatcher
 
 LOST_ACK_SECONDS = 86_400
@@ -32,11 +32,11 @@ UNSURE_SECONDS = 120
 
 
 class HeldMessages:
-    """A message that is in the books has the attributes `book_tag` and `entered_at`."""
+    """A message that is in the books has the attributes `record_tag` and `entered_at`."""
 
-    def __init__(self, books: MessageBooks, done_seconds: float) -> None:
-        self._books = books
-        self._batcher = RecordBatcher(books)
+    def __init__(self, in_flight: RabbitRecord, done_seconds: float) -> None:
+        self._in_flight = in_flight
+        self._batcher = RecordBatcher(in_flight)
         self._done_seconds = math.ceil(done_seconds)
         # The last acknowledged messages: the time, the tag and the call of each.
         self._acknowledged: deque[tuple[float, str, str]] = deque(maxlen=10_000)
@@ -45,7 +45,7 @@ class HeldMessages:
 
     def has(self, message: Message) -> bool:
         """Whether this worker runs the task of this message or of a copy."""
-        return self._books.has(tag_of(message))
+        return self._in_flight.has(tag_of(message))
 
     def enter(self, message: Message, queue: str, may_batch: bool) -> Answer:
         """Never says `UNSURE`: such a message is `HELD` until its channel has answered."""
@@ -54,33 +54,33 @@ class HeldMessages:
         if may_batch and self._batcher.try_enter(message, queue):
             answer = Answer(Verdict.RUN)
         else:
-            answer = self._books.enter(message, queue, getattr(message, 'known_copies', None))
+            answer = self._in_flight.enter(message, queue, getattr(message, 'known_copies', None))
         if answer.verdict is Verdict.UNSURE:
             message.known_copies, message.probe = answer.copies, ChannelProbe(message.channel)
             return Answer(Verdict.HELD)
         if answer.verdict.is_entered:
-            message.book_tag, message.entered_at = tag_of(message), time.monotonic()
+            message.record_tag, message.entered_at = tag_of(message), time.monotonic()
         return answer
 
     def remove(self, message: Message, done_seconds: int = 0) -> None:
         """`done_seconds`: for how long a copy of the message must not run. With 0 the task runs again."""
-        tag, message.book_tag = message.book_tag, None
+        tag, message.record_tag = message.record_tag, None
         if tag and tag.endswith(RELEASED) and not done_seconds:  # It was acknowledged, but is not over.
             kept = [each for each in list(self._acknowledged) if each[1] + RELEASED != tag]
             self._acknowledged = deque(kept, maxlen=self._acknowledged.maxlen)
         if not tag:
             return
         # Any other time means that RabbitMQ is delivering the message again.
-        if done_seconds == self._done_seconds and self._books.finish_batched(tag.rstrip(RELEASED), done_seconds):
+        if done_seconds == self._done_seconds and self._in_flight.finish_batched(tag.rstrip(RELEASED), done_seconds):
             self._batcher.schedule_flush()
         else:
-            self._books.finish(tag.rstrip(RELEASED), done_seconds)
+            self._in_flight.finish(tag.rstrip(RELEASED), done_seconds)
 
     def release(self, message: Message) -> None:
         """From now on only the books have the message of a task that still runs."""
-        tag = message.book_tag
-        self._books.release(tag)
-        message.book_tag = tag + RELEASED
+        tag = message.record_tag
+        self._in_flight.release(tag)
+        message.record_tag = tag + RELEASED
         with contextlib.suppress(Exception):  # The connection broke while the task ran, so RabbitMQ has sent a copy.
             Message.ack(message)  # The method of the base class, which is not replaced.
             self._note_acknowledged(tag)
@@ -96,10 +96,10 @@ class HeldMessages:
         since = time.monotonic() - UNSURE_SECONDS
         ended = [(tag, call) for at, tag, call in list(self._acknowledged) if at > since]
         self._acknowledged.clear()
-        self._books.prolong(ended, LOST_ACK_SECONDS)
+        self._in_flight.prolong(ended, LOST_ACK_SECONDS)
 
     def expect(self, request: Request, returns: bool) -> None:
-        if getattr(request.message, 'book_tag', None):
+        if getattr(request.message, 'record_tag', None):
             self._expected[request.message] = returns
 
     def settle_expected(self) -> None:
@@ -110,26 +110,26 @@ class HeldMessages:
 
     def _settle(self, message: Message, tell_rabbitmq: Callable[[], None], returns: bool) -> None:
         self._expected.pop(message, None)
-        if not getattr(message, 'book_tag', None):
+        if not getattr(message, 'record_tag', None):
             return None if hasattr(message, 'is_settled') else tell_rabbitmq()
-        if message.book_tag.endswith(RELEASED):
+        if message.record_tag.endswith(RELEASED):
             has_copy = message.channel.connection is None  # RabbitMQ may not have stored the acknowledgement.
             return self.remove(message, 0 if returns else LOST_ACK_SECONDS if has_copy else self._done_seconds)
         done_seconds = self._done_seconds
         if returns:
             # Unless the message is recorded, the end of an earlier, equal call would make the next worker drop it.
             with contextlib.suppress(*REDIS_ERRORS):
-                self._books.flush()
+                self._in_flight.flush()
         try:
             tell_rabbitmq()
             if not returns:
-                self._note_acknowledged(message.book_tag)
+                self._note_acknowledged(message.record_tag)
         except Exception:  # The connection broke while the task ran, so RabbitMQ sends the message again.
             done_seconds = LOST_ACK_SECONDS
         return self.remove(message, 0 if returns else done_seconds)
 
     def _note_acknowledged(self, tag: str) -> None:
-        self._acknowledged.append((time.monotonic(), tag, self._books.call_under(tag)))
+        self._acknowledged.append((time.monotonic(), tag, self._in_flight.call_under(tag)))
 
 
 def may_be_repeated_call(message: Message) -> bool:

@@ -16,7 +16,7 @@ from celery.worker.consumer import Consumer
 from celery.worker.consumer.tasks import Tasks
 from celery.worker.request import Request
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..full_redis.refused_calls import is_redis_full
 from ..intake import Intake, is_shutting_down
 from ..message_origin import origin_of
@@ -26,9 +26,9 @@ from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..running_tasks import snapshot_of
 from ..suspects.isolation import Isolation
-from .book_entries import tag_of
+from .record_entries import tag_of
 from .held_messages import HeldMessages, may_be_repeated_call
-from .message_books import Batching, MessageBooks, Verdict
+from .rabbit_record import Batching, RabbitRecord, Verdict
 from .prefetch_count import PrefetchCount
 from .queue_limits import QueueLimits
 from .record_batcher import PERMIT_SECONDS
@@ -50,15 +50,15 @@ class RabbitIntake(Intake):
     _consumer: Consumer = None
     _hand_over: Callable[[Request], None]
 
-    def __init__(self, pod: Pod, books: Books, orders: Orders, isolation: Isolation, start_of_results: str) -> None:
+    def __init__(self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, start_of_results: str) -> None:
         super().__init__(pod, orders, isolation)
         synchronous = pod.options.get('synchronousQueues') or []
         batched = [queue for queue in pod.queues if queue not in synchronous]
         batching = Batching(batched, pod.options.get('permitSeconds') or PERMIT_SECONDS)
-        self._books = MessageBooks(books, pod.uid, start_of_results, batching)
-        self._acknowledged_early = books.acknowledged_early
-        self.held = HeldMessages(self._books, pod.options.get('doneSeconds') or 10)
-        self._limits = QueueLimits(self._books, orders)
+        self._in_flight = RabbitRecord(in_flight, pod.uid, start_of_results, batching)
+        self._acknowledged_early = in_flight.acknowledged_early
+        self.held = HeldMessages(self._in_flight, pod.options.get('doneSeconds') or 10)
+        self._limits = QueueLimits(self._in_flight, orders)
         self._subscriptions = Subscriptions(None, self._limits)
         # With a higher prefetch tasks may wait here. Nobody else sees them, and after a minute they count as lost.
         self._give_back_seconds = SURPLUS_SECONDS if pod.prefetch == 1 else pod.options.get('hoardSeconds') or 30
@@ -115,7 +115,7 @@ class RabbitIntake(Intake):
 
     def tag_of(self, request: Request) -> str:
         # An expired or revoked request ends before its message is entered.
-        tag: str = getattr(request.message, 'book_tag', '')
+        tag: str = getattr(request.message, 'record_tag', '')
         return tag
 
     def queue_of(self, request: Request) -> str:
@@ -139,13 +139,13 @@ class RabbitIntake(Intake):
             return False  # There is no connection now, or no such queue.
 
     def compare_record(self) -> None:
-        self._books.compare()
+        self._in_flight.compare()
         if self._orders.must_rest():
-            self._books.end_batching()
+            self._in_flight.end_batching()
 
     def end(self) -> None:
         with contextlib.suppress(*REDIS_ERRORS):
-            self._books.end_batching()
+            self._in_flight.end_batching()
 
     def _take(self, request: Request, since: float | None = None) -> None:
         """Runs a task, or keeps it for a moment."""
@@ -181,7 +181,7 @@ class RabbitIntake(Intake):
         elif verdict is Verdict.PARK:  # The rule is new: see `keyed_intake.py`.
             self._blocked.append(Waiting(request, time.monotonic()))
             with contextlib.suppress(*REDIS_ERRORS):
-                self._orders.take_rules(self._books.read_rules())
+                self._orders.take_rules(self._in_flight.read_rules())
         elif verdict is Verdict.SHUT:
             self._limits.note_shut(queue, again_ms)
             self._leave_shut_queue(request, queue)
@@ -237,7 +237,7 @@ class RabbitIntake(Intake):
     def _release_long_tasks(self) -> None:
         for request in [*self._in_work(), *self.rate_limits.waiting()]:
             message = request.message
-            is_held = not request.acknowledged and request not in self._released and getattr(message, 'book_tag', None)
+            is_held = not request.acknowledged and request not in self._released and getattr(message, 'record_tag', None)
             if is_held and time.monotonic() - message.entered_at >= self._release_seconds:
                 self.held.release(message)
                 self._released.add(request)

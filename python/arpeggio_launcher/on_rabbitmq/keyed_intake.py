@@ -17,7 +17,7 @@ from celery.worker.consumer.tasks import Tasks
 from celery.worker.request import Request
 from kombu.message import Message
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..intake import is_shutting_down
 from ..orders import Orders
 from ..pod import Pod
@@ -35,13 +35,13 @@ DELIVERY_SECONDS = 0.1
 
 class KeyedIntake(RabbitIntake):
     def __init__(
-        self, pod: Pod, books: Books, orders: Orders, isolation: Isolation, screening: Screening, start_of_results: str
+        self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, screening: Screening, start_of_results: str
     ) -> None:
-        super().__init__(pod, books, orders, isolation, start_of_results)
-        self._own_books = books
+        super().__init__(pod, in_flight, orders, isolation, start_of_results)
+        self._own_in_flight = in_flight
         done_seconds = math.ceil(pod.options.get('doneSeconds') or 10)
-        self._lined = LinedMessages(books, self._books, screening, done_seconds, self.note_place_free)
-        self._parking = Parking(self._books, orders, pod, books.incarnation)
+        self._lined = LinedMessages(in_flight, self._in_flight, screening, done_seconds, self.note_place_free)
+        self._parking = Parking(self._in_flight, orders, pod, in_flight.incarnation)
         # A connection gets one when one of its queues has lines.
         self._taker: LineTaker | None = None
         self._is_turn_of_rabbitmq = False
@@ -50,7 +50,7 @@ class KeyedIntake(RabbitIntake):
     def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
         self._stop_taking()
         with contextlib.suppress(*REDIS_ERRORS):  # The first report comes only after Celery has begun to listen.
-            self._orders.take_rules(self._books.read_rules())
+            self._orders.take_rules(self._in_flight.read_rules())
         super().start_listening(start, step, consumer)
         self._parking.begin(self._subscriptions)
         self._start_taking()
@@ -131,7 +131,7 @@ class KeyedIntake(RabbitIntake):
 
     def _start_taking(self) -> None:
         if self._taker is None and queues_with_lines(self._consumer, self._orders):
-            self._taker = LineTaker(self._consumer, self._own_books, self._lined, self._orders, self._room)
+            self._taker = LineTaker(self._consumer, self._own_in_flight, self._lined, self._orders, self._room)
 
     def _stop_taking(self) -> None:
         taker, self._taker = self._taker, None

@@ -9,11 +9,11 @@ from typing import Any
 from kombu import compression, serialization
 from kombu.utils.encoding import ensure_bytes
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..shared_with_operator import SEND_AGAIN_KEY
 
 
-def leave_for_operator(books: Books, body: object, options: dict[str, Any]) -> bool:
+def leave_for_operator(in_flight: InFlightRecord, body: object, options: dict[str, Any]) -> bool:
     """`options` are those of `Producer.publish`. False for an exchange: the operator sends only to queues."""
     if getattr(options.get('exchange'), 'name', options.get('exchange')):
         return False
@@ -36,5 +36,5 @@ def leave_for_operator(books: Books, body: object, options: dict[str, Any]) -> b
         'headers': headers,
         'properties': properties,
     }
-    books.client.rpush(books.prefix + SEND_AGAIN_KEY, json.dumps(message, default=str))
+    in_flight.client.rpush(in_flight.prefix + SEND_AGAIN_KEY, json.dumps(message, default=str))
     return True

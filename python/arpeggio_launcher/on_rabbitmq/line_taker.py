@@ -11,7 +11,7 @@ from typing import Any, Callable, NamedTuple
 from celery.worker.consumer import Consumer
 from redis.exceptions import NoScriptError
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..on_redis.held_messages import Taken
 from ..on_redis.list_watch import ListWatch
 from ..orders import Orders
@@ -42,7 +42,7 @@ class LineTaker:
     def __init__(
         self,
         consumer: Consumer,
-        books: Books,
+        in_flight: InFlightRecord,
         messages: LinedMessages,
         orders: Orders,
         room: Callable[[], Room],
@@ -52,8 +52,8 @@ class LineTaker:
         self._orders = orders
         self._consumer = consumer
         self._room = room
-        self._bells = books.prefix + BELL_KEY
-        pool = books.client.connection_pool
+        self._bells = in_flight.prefix + BELL_KEY
+        pool = in_flight.client.connection_pool
         # Without a client, which might repeat a request whose answer was lost, and overwrite its tags.
         self._connection = pool.connection_class(**pool.connection_kwargs)
         self._due_at = 0.0
@@ -62,7 +62,7 @@ class LineTaker:
         self._wakes = 0
         self._errors = 0
         self._alarm = Alarm(consumer.hub, self._look)
-        self._watch = ListWatch(books.client, self._alarm.hub, None, self._hear_bell)
+        self._watch = ListWatch(in_flight.client, self._alarm.hub, None, self._hear_bell)
         self._alarm.ring()
 
     def ask_soon(self) -> None:

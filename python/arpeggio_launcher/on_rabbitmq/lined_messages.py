@@ -15,15 +15,15 @@ from celery.worker.request import Request
 from kombu import Consumer
 from kombu.message import Message
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..message_origin import ORIGIN
 from ..on_redis.held_messages import HeldMessages, Taken
 from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import DELIVERIES_HEADER, PRIORITY_SEPARATOR, YIELDED_HEADER
 from ..suspects.losses import count_in
 from ..unreadable.screening import Screening
-from .book_entries import call_of
-from .message_books import MessageBooks
+from .record_entries import call_of
+from .rabbit_record import RabbitRecord
 
 # The endings of a queue's lists. A message may come back to any: the lines know it by its id, and keep its urgency.
 STEPS = ('', *(f'{PRIORITY_SEPARATOR}{rank}' for rank in range(1, 10)))
@@ -67,12 +67,12 @@ class LinedMessages:
     """Any thread may settle and compare."""
 
     def __init__(
-        self, books: Books, calls: MessageBooks, screening: Screening, done_seconds: int, on_settled: Callable[[], None]
+        self, in_flight: InFlightRecord, calls: RabbitRecord, screening: Screening, done_seconds: int, on_settled: Callable[[], None]
     ) -> None:
         """`on_settled` is called when a message has left, so that the next one of its key may begin."""
-        self.held = HeldMessages(books, waits_for_bells=True)
+        self.held = HeldMessages(in_flight, waits_for_bells=True)
         self._on_settled = on_settled
-        self._books = books
+        self._in_flight = in_flight
         self._calls = calls
         self._screening = screening
         self._done_seconds = done_seconds
@@ -88,7 +88,7 @@ class LinedMessages:
 
     def deliver(self, taken: Taken, tasks: Consumer) -> None:
         """What kombu does with a message of RabbitMQ."""
-        envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._books.forget(taken.tag))
+        envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._in_flight.forget(taken.tag))
         if envelope is None:
             return
         message = self._unsettled[taken.tag] = LinedMessage(envelope, taken, tasks, self)
@@ -119,7 +119,7 @@ class LinedMessages:
         for tag, message in list(self._unsettled.items()):
             if is_meant(message) and self._unsettled.pop(tag, None) is not None:
                 message._state = 'REQUEUED'
-                self._calls.finish_lined(tag, 0, leaves_book=False)
+                self._calls.finish_lined(tag, 0, removes_entry=False)
                 self.held.give_up([tag])
         with contextlib.suppress(*REDIS_ERRORS):
             self.compare()
@@ -128,24 +128,24 @@ class LinedMessages:
         return self._is_used and (bool(self.held.request) or self.held.is_unsure())
 
     def compare(self) -> None:
-        """Returns what the books have and this worker has not. `MessageBooks` enters again what they have lost."""
+        """Returns what the books have and this worker has not. `RabbitRecord` enters again what they have lost."""
         if self._is_used:
             self.held.compare_record(lambda queue, _: queue)
 
     def _remove(self, tag: str) -> None:
-        books = self._books
-        books.to_remove.add(tag)
-        # A task that is acknowledged before its end keeps its place, which only `Books` sees to.
-        is_early = tag in books.early.running
+        in_flight = self._in_flight
+        in_flight.to_remove.add(tag)
+        # A task that is acknowledged before its end keeps its place, which only `InFlightRecord` sees to.
+        is_early = tag in in_flight.early.running
         if is_early:
-            self._calls.finish_lined(tag, self._done_seconds, leaves_book=False)
-            books.forget(tag)
-        elif self._calls.finish_lined(tag, self._done_seconds, leaves_book=True):
-            books.held.discard(tag)
-            books.to_remove.discard(tag)
+            self._calls.finish_lined(tag, self._done_seconds, removes_entry=False)
+            in_flight.forget(tag)
+        elif self._calls.finish_lined(tag, self._done_seconds, removes_entry=True):
+            in_flight.held.discard(tag)
+            in_flight.to_remove.discard(tag)
 
     def _requeue(self, taken: Taken) -> None:
-        self._calls.finish_lined(taken.tag, 0, leaves_book=False)
+        self._calls.finish_lined(taken.tag, 0, removes_entry=False)
         envelope = json.loads(taken.text)
         # As kombu marks it on Redis, so that it goes to the back of its line and does not count as cut off.
         headers = envelope['headers'] = envelope.get('headers') or {}

@@ -22,11 +22,11 @@ from ..orders import Orders
 from ..pod import Pod
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
-from .book_entries import call_of
+from .record_entries import call_of
 from .channel_probe import ChannelProbe
 from .held_messages import UNSURE_SECONDS
 from .lined_messages import LinedMessage
-from .message_books import MessageBooks, Verdict, described
+from .rabbit_record import RabbitRecord, Verdict, described
 from .subscriptions import Subscriptions
 
 ASK_SECONDS = 0.4
@@ -42,11 +42,11 @@ class Parking:
     # What Celery does with a message.
     _handle: Callable[[Message], Any]
 
-    def __init__(self, books: MessageBooks, orders: Orders, pod: Pod, incarnation: str) -> None:
+    def __init__(self, in_flight: RabbitRecord, orders: Orders, pod: Pod, incarnation: str) -> None:
         self._parker = {'parker': incarnation, 'aloneMs': ALONE_MS, 'exceeds': True}
         # With solo, what the worker has prefetched waits for the end of a task.
         self._prefetch_count = 1 if pod.pool_type == 'solo' else PREFETCH_COUNT
-        self._books = books
+        self._in_flight = in_flight
         self._orders = orders
         # In the order of their arrival.
         self._waiting: list[Message] = []
@@ -128,7 +128,7 @@ class Parking:
         if calls:
             self._news = {'doubted': self._news.get('doubted', []) + calls}
             with contextlib.suppress(*REDIS_ERRORS):
-                self._books.park({'queue': '', **self._news}, [], [])
+                self._in_flight.park({'queue': '', **self._news}, [], [])
                 self._news = {}
 
     def _park(self, message: Message) -> bool:
@@ -175,7 +175,7 @@ class Parking:
         most = self._subscriptions.max_priority_of(queue)
         request = {'queue': queue, **self._parker, **({'maxPriority': most} if most else {}), **news}
         try:
-            answer = self._books.park(request, messages, texts)
+            answer = self._in_flight.park(request, messages, texts)
         except REDIS_ERRORS as error:
             if str(error) != self._troubles.get(queue):
                 self._troubles[queue] = str(error)
@@ -187,7 +187,7 @@ class Parking:
         self._troubles.pop(queue, None)
         has_rule = 'room' in answer
         if has_rule != self._orders.has_key_rules(queue):
-            self._orders.take_rules(self._books.read_rules())
+            self._orders.take_rules(self._in_flight.read_rules())
         self._follow(queue, has_rule and answer['listens'])
         return answer
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import time
 
 from ..orders import Orders
-from .message_books import MessageBooks, Verdict
+from .rabbit_record import RabbitRecord, Verdict
 
 
 class QueueLimits:
-    def __init__(self, books: MessageBooks, orders: Orders) -> None:
-        self._books = books
+    def __init__(self, in_flight: RabbitRecord, orders: Orders) -> None:
+        self._in_flight = in_flight
         self._orders = orders
         self._shut_until: dict[str, float] = {}
 
@@ -29,7 +29,7 @@ class QueueLimits:
             return True
         if time.monotonic() < self._shut_until.get(queue, 0):
             return False
-        answer = self._books.look_at(queue)
+        answer = self._in_flight.look_at(queue)
         if answer.verdict in (Verdict.SHUT, Verdict.PARK):
             self.note_shut(queue, answer.again_ms)
             return False

@@ -22,7 +22,7 @@ from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
 from .channel_probe import ChannelProbe
-from .message_books import MessageBooks, may_be_copy
+from .rabbit_record import RabbitRecord, may_be_copy
 
 FLUSH_SECONDS = 0.05
 PERMIT_SECONDS = 2 * FLUSH_SECONDS
@@ -35,8 +35,8 @@ OWN_HEADER_PREFIX = 'arpeggio_'
 class RecordBatcher:
     """Only Celery's loop calls `try_enter`."""
 
-    def __init__(self, books: MessageBooks) -> None:
-        self._books = books
+    def __init__(self, in_flight: RabbitRecord) -> None:
+        self._in_flight = in_flight
         self._last_delivery_at = -math.inf
         self._next_request_at = -math.inf
         self._probe: ChannelProbe | None = None
@@ -46,13 +46,13 @@ class RecordBatcher:
         self._thread: threading.Thread | None = None
 
     def try_enter(self, message: Message, queue: str) -> bool:
-        """Returns whether the task may begin now. If not, `MessageBooks.enter` has to decide."""
-        if queue not in self._books.batching.queues or not _is_plain_first_delivery(message):
+        """Returns whether the task may begin now. If not, `RabbitRecord.enter` has to decide."""
+        if queue not in self._in_flight.batching.queues or not _is_plain_first_delivery(message):
             return False
         self._request_permit_if_busy()
-        permit = self._books.permit
+        permit = self._in_flight.permit
         is_allowed = permit.covers(message, queue) and self._is_channel_confirmed(message.channel, permit.epoch)
-        if not (is_allowed and self._books.enter_batched(message, queue, permit.epoch)):
+        if not (is_allowed and self._in_flight.enter_batched(message, queue, permit.epoch)):
             return False
         self.schedule_flush()
         return True
@@ -66,12 +66,12 @@ class RecordBatcher:
 
     def _request_permit_if_busy(self) -> None:
         now = time.monotonic()
-        is_busy = now - self._last_delivery_at < self._books.batching.permit_seconds
+        is_busy = now - self._last_delivery_at < self._in_flight.batching.permit_seconds
         self._last_delivery_at = now
-        if is_busy and now >= max(self._books.permit.expires_at, self._next_request_at):
-            with contextlib.suppress(*REDIS_ERRORS):  # `MessageBooks.enter` reports the error.
-                self._books.renew_permit()
-            if not self._books.permit.queues:
+        if is_busy and now >= max(self._in_flight.permit.expires_at, self._next_request_at):
+            with contextlib.suppress(*REDIS_ERRORS):  # `RabbitRecord.enter` reports the error.
+                self._in_flight.renew_permit()
+            if not self._in_flight.permit.queues:
                 self._next_request_at = now + PERMIT_RETRY_SECONDS
 
     def _is_channel_confirmed(self, channel: Channel, epoch: int) -> bool:
@@ -85,7 +85,7 @@ class RecordBatcher:
             time.sleep(FLUSH_SECONDS)
             self._has_writes.clear()
             try:
-                self._books.flush()
+                self._in_flight.flush()
             except REDIS_ERRORS:
                 pass  # The permit expires. The next message or report writes the batch.
             except Exception as error:

@@ -14,7 +14,7 @@ from kombu.message import Message
 from ..message_origin import origin_of
 from ..pod_status import log
 from ..shared_with_operator import SENT_ANEW_HEADER
-from .book_entries import sendable_headers
+from .record_entries import sendable_headers
 
 CONFIRM_SECONDS = 5
 PROPERTIES = ('correlation_id', 'reply_to', 'priority', 'message_id', 'type')

@@ -12,7 +12,7 @@ import time
 from typing import Any, Callable, Iterable, NamedTuple, Sequence
 
 from .. import shared_with_operator as shared
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..dead_letters import message_in
 from ..stored_revokes import remember_revoked
 
@@ -41,32 +41,32 @@ class Taken(NamedTuple):
 class HeldMessages:
     """The thread of Celery's consumer asks and reads. Any thread may give up and compare."""
 
-    def __init__(self, books: Books, waits_for_bells: bool = False) -> None:
+    def __init__(self, in_flight: InFlightRecord, waits_for_bells: bool = False) -> None:
         # The request whose answer has not been read.
         self.request: Request | None = None
-        self._books = books
-        self._head = shared.TAG_START + books.incarnation + ':'
-        self._void_key = books.prefix + shared.VOID_KEY + books.incarnation
+        self._in_flight = in_flight
+        self._head = shared.TAG_START + in_flight.incarnation + ':'
+        self._void_key = in_flight.prefix + shared.VOID_KEY + in_flight.incarnation
         self._worker = {turns: self._worker_input(turns, waits_for_bells) for turns in (False, True)}
-        self._list_tags = books.client.register_script(shared.LIST_TAGS_LUA)
-        self._hand_back = books.client.register_script(shared.HAND_BACK_LUA)
-        # Of the tags below this number, `Books.held` has those that the worker holds. Others are on their way.
+        self._list_tags = in_flight.client.register_script(shared.LIST_TAGS_LUA)
+        self._hand_back = in_flight.client.register_script(shared.HAND_BACK_LUA)
+        # Of the tags below this number, `InFlightRecord.held` has those that the worker holds. Others are on their way.
         self._known_below = 0
         self._void_below = 0
         # The record is compared when one of these two numbers has grown.
         self._doubts = 0
-        self._compared = (self._doubts, books.connections)
+        self._compared = (self._doubts, in_flight.connections)
         self._comparing = threading.Lock()
 
     def ask(
         self, queues: Sequence[str], steps: Sequence[str], most: int, at_work: int, takes_turns: bool, ended: list[str]
     ) -> list[Any]:
-        """Returns what follows the script in the command. `ended`: tags of `Books.to_remove` that leave on the way."""
+        """Returns what follows the script in the command. `ended`: tags of `InFlightRecord.to_remove` that leave on the way."""
         self.abandon_request()
         self.request = Request(queues, steps, self._known_below, most, at_work, ended)
-        books = self._books
+        in_flight = self._in_flight
         request = json.dumps({**self.request._asdict(), 'nowMs': int(time.time() * 1000)})
-        return [2, books.messages_key, books.index_key, self._worker[takes_turns], request]
+        return [2, in_flight.messages_key, in_flight.index_key, self._worker[takes_turns], request]
 
     def read(self, request: Request, answer: list[Any]) -> tuple[list[Taken], dict[str, Any]]:
         """Returns the messages, which this worker holds from now on, and the facts of the answer."""
@@ -75,16 +75,16 @@ class HeldMessages:
             step, queue = divmod(place, len(request.queues))
             name = request.queues[queue]
             messages.append(Taken(f'{self._head}{name}:{number}', name, request.steps[step], text))
-        self._books.held.update(each.tag for each in messages)
+        self._in_flight.held.update(each.tag for each in messages)
         self._known_below, self.request = request.first + request.most, None
         facts = json.loads(answer[0])
         if 'withdrawn' in facts:
             remember_revoked(messages[at].text for at in facts['withdrawn'])
         if 'lined' in facts:
-            self._books.early.note_lined((messages[at].tag for at in facts['lined']), self._books.held)
+            self._in_flight.early.note_lined((messages[at].tag for at in facts['lined']), self._in_flight.held)
         if 'keepsEnded' not in facts:
-            self._books.to_remove.difference_update(request.ended)
-            self._books.held.difference_update(request.ended)
+            self._in_flight.to_remove.difference_update(request.ended)
+            self._in_flight.held.difference_update(request.ended)
         return messages, facts
 
     def abandon_request(self) -> None:
@@ -96,11 +96,11 @@ class HeldMessages:
 
     def give_up(self, tags: Iterable[str]) -> None:
         """If the books still have these messages, the next comparison returns them to their queues."""
-        self._books.held.difference_update(tags)
+        self._in_flight.held.difference_update(tags)
         self._doubts += 1
 
     def is_unsure(self) -> bool:
-        return self._compared != (self._doubts, self._books.connections)
+        return self._compared != (self._doubts, self._in_flight.connections)
 
     def compare_record(self, list_of: Callable[[str, bytes], str]) -> None:
         """Returns what the books have and the worker has not to the front of its list, which `list_of` names.
@@ -112,11 +112,11 @@ class HeldMessages:
         if not self.is_unsure():
             return
         with self._comparing:
-            books, state = self._books, (self._doubts, self._books.connections)
+            in_flight, state = self._in_flight, (self._doubts, self._in_flight.connections)
             for tag, queue in reversed(self._unknown()):
-                entry = books.entry_of(tag)
-                if tag in books.acknowledged_early:
-                    books.forget(tag)
+                entry = in_flight.entry_of(tag)
+                if tag in in_flight.acknowledged_early:
+                    in_flight.forget(tag)
                 elif entry:
                     text = _text_in(entry)
                     self.hand_back(tag, queue, list_of(queue, text), text)
@@ -124,31 +124,31 @@ class HeldMessages:
 
     def hand_back(self, tag: str, queue: str, list_name: str, text: bytes) -> None:
         """Moves a message from the books to the front of a list."""
-        books = self._books
-        move = [tag, books.prefix + list_name, books.prefix + shared.BELL_KEY + queue, text]
-        self._hand_back(keys=[books.messages_key, books.index_key], args=move)
-        books.held.discard(tag)
+        in_flight = self._in_flight
+        move = [tag, in_flight.prefix + list_name, in_flight.prefix + shared.BELL_KEY + queue, text]
+        self._hand_back(keys=[in_flight.messages_key, in_flight.index_key], args=move)
+        in_flight.held.discard(tag)
 
     def _unknown(self) -> list[tuple[str, str]]:
         """The tags with their queues, in the order in which they were taken."""
-        books, known_below = self._books, self._known_below
+        in_flight, known_below = self._in_flight, self._known_below
         request = {'podHead': self._head, 'void': self._void_key, 'voidBelow': self._void_below}
-        tags = [tag.decode() for tag in self._list_tags(keys=[books.messages_key], args=[json.dumps(request)])]
-        found = [TAG.fullmatch(tag) for tag in tags if tag not in books.held and tag not in books.to_remove]
+        tags = [tag.decode() for tag in self._list_tags(keys=[in_flight.messages_key], args=[json.dumps(request)])]
+        found = [TAG.fullmatch(tag) for tag in tags if tag not in in_flight.held and tag not in in_flight.to_remove]
         numbered = sorted((int(each['number']), each[0], each['queue']) for each in found if each)
         return [(tag, queue) for number, tag, queue in numbered if number < known_below]
 
     def _worker_input(self, takes_turns: bool, waits_for_bells: bool) -> str:
-        books, prefix = self._books, self._books.prefix
+        in_flight, prefix = self._in_flight, self._in_flight.prefix
         worker = {
             'tagHead': self._head,
             'lists': prefix,
             'marks': prefix + shared.WITHDRAWN_KEY,
-            'rest': books.rest_key,
+            'rest': in_flight.rest_key,
             'deaths': prefix + shared.DEATHS_KEY,
             'rules': prefix + shared.QUEUE_RULES_KEY,
             'void': self._void_key,
-            'enlisting': books.enlisting,
+            'enlisting': in_flight.enlisting,
             'takesTurns': takes_turns,
             'mostBytes': MOST_BYTES,
             **({'bells': prefix + shared.BELL_KEY} if waits_for_bells else {}),

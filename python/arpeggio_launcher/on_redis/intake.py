@@ -17,7 +17,7 @@ from celery.worker.request import Request
 from kombu.transport import virtual
 from kombu.transport.redis import Channel, MultiChannelPoller, QoS
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..intake import Intake, is_shutting_down, routing_key_of
 from ..orders import Orders
 from ..pod import Pod
@@ -31,12 +31,12 @@ from .taker import Taker
 
 
 class RedisIntake(Intake):
-    def __init__(self, pod: Pod, books: Books, orders: Orders, isolation: Isolation, screening: Screening) -> None:
+    def __init__(self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, screening: Screening) -> None:
         super().__init__(pod, orders, isolation)
-        self._held = HeldMessages(books)
-        self.lost_connection = LostConnection(books, self._held, orders)
+        self._held = HeldMessages(in_flight)
+        self.lost_connection = LostConnection(in_flight, self._held, orders)
         self.taker: Taker | None = None
-        self._books = books
+        self._in_flight = in_flight
         self._screening = screening
         # The latest channel for tasks. Also when it is closed, it knows the names of the lists.
         self._channel: Channel = None
@@ -46,7 +46,7 @@ class RedisIntake(Intake):
     def start_taking(self, consumer: Consumer) -> None:
         self.stop_taking()
         self._channel = consumer.task_consumer.channel
-        self.taker = self._channel.arpeggio_taker = Taker(consumer, self._books, self._held)
+        self.taker = self._channel.arpeggio_taker = Taker(consumer, self._in_flight, self._held)
 
     def stop_taking(self) -> None:
         taker, self.taker = self.taker, None
@@ -114,9 +114,9 @@ class RedisIntake(Intake):
     def expect_settlement(self, request: Request, returns: bool) -> None:
         tag = request.message.delivery_tag
         if not returns:
-            self._books.to_remove.add(tag)
+            self._in_flight.to_remove.add(tag)
             if not request.task.acks_late:
-                self._books.acknowledged_early.append(tag)
+                self._in_flight.acknowledged_early.append(tag)
         elif request.message.channel.closed:
             self._held.give_up([tag])
 
@@ -134,11 +134,11 @@ class RedisIntake(Intake):
         return True
 
     def work_waits(self, consumer: Consumer) -> bool:
-        lists = [self._books.prefix + name for name in self._lists_without_rules(consumer)]
-        if not lists or not self._books.client.exists(*lists):
+        lists = [self._in_flight.prefix + name for name in self._lists_without_rules(consumer)]
+        if not lists or not self._in_flight.client.exists(*lists):
             return False
-        with self._books.client.pipeline() as pipe:
-            pipe.hlen(self._books.messages_key)
+        with self._in_flight.client.pipeline() as pipe:
+            pipe.hlen(self._in_flight.messages_key)
             for name in lists:
                 pipe.llen(name)
             held, *lengths = pipe.execute()
@@ -152,8 +152,8 @@ class RedisIntake(Intake):
 
     def _may_wait(self, taker: Taker, tag: str) -> bool:
         """Whether an acknowledgement may wait for the next request. A task that kills the worker must not pass it."""
-        books = self._books
-        has_ended = tag in books.to_remove and tag in books.held and not books.acknowledged_early
+        in_flight = self._in_flight
+        has_ended = tag in in_flight.to_remove and tag in in_flight.held and not in_flight.acknowledged_early
         # With solo, a task stops the loop and its timers.
         has_free_loop = taker.hub is not None and self._pod.pool_type != 'solo' and not is_shutting_down()
         return has_ended and has_free_loop and taker.request is None
@@ -188,7 +188,7 @@ class RedisIntake(Intake):
     def _deliver(self, channel: Channel, taken: Taken) -> None:
         self._delivering = (None, taken.tag)
         try:
-            envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._books.forget(taken.tag))
+            envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._in_flight.forget(taken.tag))
             if envelope is None:
                 return
             self._delivering = (envelope, taken.tag)
@@ -198,4 +198,4 @@ class RedisIntake(Intake):
                 self._held.give_up([taken.tag])
             raise
         if self._delivering:  # The application has declared the queue with `no_ack`.
-            self._books.forget(taken.tag)
+            self._in_flight.forget(taken.tag)

@@ -12,7 +12,7 @@ from celery.worker import state
 from kombu.transport import virtual
 from kombu.transport.redis import Channel, QoS
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..orders import Orders
 from ..running_tasks import requests_in_work
 from ..shared_with_operator import DEATHS_HEADER, DELIVERIES_HEADER, TAG_START, YIELDED_HEADER
@@ -21,8 +21,8 @@ from .held_messages import HeldMessages
 
 
 class LostConnection:
-    def __init__(self, books: Books, held: HeldMessages, orders: Orders) -> None:
-        self._books = books
+    def __init__(self, in_flight: InFlightRecord, held: HeldMessages, orders: Orders) -> None:
+        self._in_flight = in_flight
         self._held = held
         self._orders = orders
         self._is_restoring = False
@@ -34,7 +34,7 @@ class LostConnection:
         if not hasattr(qos.channel, 'arpeggio_taker'):
             ack(qos, tag)
             return
-        self._books.forget(tag)
+        self._in_flight.forget(tag)
         virtual.QoS.ack(qos, tag)
 
     def restore_only_unbegun(self, restore: Callable[..., Any], qos: QoS, *args: Any, **kwargs: Any) -> Any:
@@ -42,7 +42,7 @@ class LostConnection:
         if state.should_terminate is None:
             for request in requests_in_work():
                 qos._delivered.pop(request.message.delivery_tag, None)
-        for tag in list(self._books.to_remove):
+        for tag in list(self._in_flight.to_remove):
             qos._delivered.pop(tag, None)
         tags, self._is_restoring = list(qos._delivered), True
         try:
@@ -84,7 +84,7 @@ class LostConnection:
             self._requeued_tag = tag
             try:
                 reject(qos, tag, requeue)
-                self._books.held.discard(tag)
+                self._in_flight.held.discard(tag)
             except Exception:  # The channel has ended while the task ran.
                 virtual.QoS.ack(qos, tag)
                 self._held.give_up([tag])

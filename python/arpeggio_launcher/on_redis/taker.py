@@ -15,7 +15,7 @@ from kombu.transport.redis import Channel
 from kombu.utils.scheduling import priority_cycle, round_robin_cycle, sorted_cycle
 from redis.exceptions import NoScriptError
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..shared_with_operator import TAKE_FROM_REDIS_LUA
 from .held_messages import HeldMessages, Request, Taken
 from .list_watch import MOST_CONNECTIONS, ListWatch
@@ -33,11 +33,11 @@ MOST_VAIN_WAKES = 3
 class Taker:
     """Serves the channel for tasks of one connection."""
 
-    def __init__(self, consumer: Consumer, books: Books, held: HeldMessages) -> None:
+    def __init__(self, consumer: Consumer, in_flight: InFlightRecord, held: HeldMessages) -> None:
         self.channel: Channel = consumer.task_consumer.channel
         self.hub = consumer.hub
-        self.watch = ListWatch(books.client, self.hub, self.channel.connection.cycle, self._wake)
-        self.acks = WaitingAcks(books, self.hub)
+        self.watch = ListWatch(in_flight.client, self.hub, self.channel.connection.cycle, self._wake)
+        self.acks = WaitingAcks(in_flight, self.hub)
         # The request whose answer has not been read.
         self.request: Request | None = None
         # By the monotonic clock, when the next request is due.
@@ -46,7 +46,7 @@ class Taker:
         self.waits_for_room = False
         self.last_taken_at = 0.0
         self._held = held
-        self._prefix = books.prefix
+        self._prefix = in_flight.prefix
         self._steps: list[str] = [self.channel._q_for_pri('', step) for step in self.channel.priority_steps]
         self._takes_turns = type(self.channel._queue_cycle) is round_robin_cycle
         # The script cannot follow an order of the application's own.

@@ -1,6 +1,6 @@
 """Lets the acknowledgement of an ended task travel with the next request for messages, if that follows at once.
 
-Its tag is in `Books.to_remove` until Redis has confirmed it. So if all else fails, the next report removes the entry.
+Its tag is in `InFlightRecord.to_remove` until Redis has confirmed it. So if all else fails, the next report removes the entry.
 """
 
 from __future__ import annotations
@@ -9,7 +9,7 @@ import time
 
 from kombu.asynchronous import Hub
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 
 # For so much longer, the death of the worker lets an ended task run again.
 MOST_WAIT_SECONDS = 0.005
@@ -18,8 +18,8 @@ MOST_WAIT_SECONDS = 0.005
 class WaitingAcks:
     """Serves one connection of a worker that has an event loop."""
 
-    def __init__(self, books: Books, hub: Hub) -> None:
-        self._books = books
+    def __init__(self, in_flight: InFlightRecord, hub: Hub) -> None:
+        self._in_flight = in_flight
         self._hub = hub
         self._tags: list[str] = []
         self._until = 0.0
@@ -38,7 +38,7 @@ class WaitingAcks:
 
     def send_alone(self) -> None:
         for tag in self.take_all():
-            self._books.forget(tag)
+            self._in_flight.forget(tag)
 
     def _look(self) -> None:
         """One timer serves many acknowledgements, because each timer costs a turn of the loop."""

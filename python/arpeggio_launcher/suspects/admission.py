@@ -19,7 +19,7 @@ from celery.worker.worker import WorkController
 from .. import shared_with_operator as shared
 from ..attempts.observer import AttemptObserver
 from ..attempts.stopping import Withdrawals
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..dead_letters import keep_dead_letter, message_in
 from ..endings.ending import Ending, brief
 from ..endings.request_hook import RequestHook
@@ -44,7 +44,7 @@ class NotRun:
 @dataclass(eq=False)
 class Admission:
     slots: int
-    books: Books
+    in_flight: InFlightRecord
     withdrawals: Withdrawals
     intake: Intake
     isolation: Isolation
@@ -89,7 +89,7 @@ class Admission:
             if self._others_beside(request) >= isolation.most_at_once(suspicion.at_once if suspicion else self.slots):
                 self._wait_for_others(worker, request)
                 return False
-            self.books.note_begun(self.intake.tag_of(request))
+            self.in_flight.note_begun(self.intake.tag_of(request))
         if suspicion:
             isolation.running[request] = suspicion
         return True
@@ -100,9 +100,9 @@ class Admission:
         may_begin = limits.may_begin(worker, request)
         with contextlib.suppress(*REDIS_ERRORS):
             if not may_begin:
-                self.books.note_waiting(self.intake.tag_of(request))
+                self.in_flight.note_waiting(self.intake.tag_of(request))
             elif limits.has_waited(request):
-                self.books.note_begun(self.intake.tag_of(request))
+                self.in_flight.note_begun(self.intake.tag_of(request))
         if not may_begin:
             limits.keep(worker, request)
         return may_begin
@@ -130,7 +130,7 @@ class Admission:
     def _wait_for_others(self, worker: WorkController, request: Request) -> None:
         request.arpeggio_has_waited = True
         with contextlib.suppress(*REDIS_ERRORS):
-            self.books.note_waiting(self.intake.tag_of(request))
+            self.in_flight.note_waiting(self.intake.tag_of(request))
         if not self.isolation.waiting:
             worker.consumer.timer.call_after(LOOK_AGAIN_SECONDS, self._try_again, (worker,))
         self.isolation.waiting.append(request)
@@ -144,7 +144,7 @@ class Admission:
         """A container may be back before the operator has heard of its end, so the latest cause is waited for."""
         headers = request.message.headers
         workers = lost_workers_in(headers, deaths_in(headers) if isinstance(error, PoisonMessage) else 1)
-        cause, is_awaited = read_cause(self.books.client, self.books.prefix, workers)
+        cause, is_awaited = read_cause(self.in_flight.client, self.in_flight.prefix, workers)
         if not hasattr(request, 'arpeggio_awaits_until'):
             request.arpeggio_awaits_until = time.monotonic() + shared.CAUSE_WAIT_MS / 1000
         if is_awaited and time.monotonic() < request.arpeggio_awaits_until:
@@ -167,6 +167,6 @@ class Admission:
         self.attempts.note_end(request, ending)
 
     def _keep_dead_letter(self, request: Request, error: Exception) -> None:
-        entry = self.books.entry_of(self.intake.tag_of(request)).decode()
+        entry = self.in_flight.entry_of(self.intake.tag_of(request)).decode()
         if entry:
-            keep_dead_letter(self.books, self.intake.queue_of(request), 'Poison', str(error), message_in(entry))
+            keep_dead_letter(self.in_flight, self.intake.queue_of(request), 'Poison', str(error), message_in(entry))

@@ -7,7 +7,7 @@ from typing import Any, Mapping, NamedTuple
 from celery.worker import state
 from celery.worker.request import Request
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..shared_with_operator import DEATHS_KEY, SUSPECT_HEADER
 
 
@@ -19,9 +19,9 @@ class Suspicion(NamedTuple):
 
 
 class Isolation:
-    def __init__(self, books: Books) -> None:
-        self._client = books.client
-        self._deaths_key = books.prefix + DEATHS_KEY
+    def __init__(self, in_flight: InFlightRecord) -> None:
+        self._client = in_flight.client
+        self._deaths_key = in_flight.prefix + DEATHS_KEY
         self.running: dict[Request, Suspicion] = {}
         self.waiting: list[Request] = []
 

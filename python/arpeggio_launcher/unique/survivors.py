@@ -45,7 +45,7 @@ from .outcome import NotShared, Outcome, text_of, text_of_unshared
 from .watcher import Watcher
 
 if TYPE_CHECKING:
-    from ..books_of_held_messages import Books
+    from ..in_flight_record import InFlightRecord
 
 # The attribute of a task's request that has the state and the value of its last `update_state`.
 OWN_END = 'arpeggio_stored_end'
@@ -56,10 +56,10 @@ BUILT_IN_TASK = 'celery.accumulate'
 
 
 class Survivors:
-    def __init__(self, books: Books) -> None:
-        self._prefix = books.prefix
-        self._end_unique = books.client.register_script(END_UNIQUE_LUA)
-        self.watcher = Watcher(books, self._send)
+    def __init__(self, in_flight: InFlightRecord) -> None:
+        self._prefix = in_flight.prefix
+        self._end_unique = in_flight.client.register_script(END_UNIQUE_LUA)
+        self.watcher = Watcher(in_flight, self._send)
 
     def watch_all_tasks(self, app: Celery) -> None:
         """Around the outermost code of the app, which may still change the value or retry."""

@@ -26,7 +26,7 @@ from .outcome import NotShared, Outcome
 from .state_copies import copy_state, store_revoked
 
 if TYPE_CHECKING:
-    from ..books_of_held_messages import Books
+    from ..in_flight_record import InFlightRecord
     from ..endings.ending import Ending
 
 POLL_SECONDS = shared.SURVIVOR_POLL_MS / 1000
@@ -49,10 +49,10 @@ class Watch:
 
 
 class Watcher:
-    def __init__(self, books: Books, report_end: ReportEnd) -> None:
-        self._prefix = books.prefix
-        self._poll = books.client.register_script(shared.POLL_SURVIVOR_LUA)
-        self._revoke = books.client.register_script(shared.REVOKE_UNIQUE_LUA)
+    def __init__(self, in_flight: InFlightRecord, report_end: ReportEnd) -> None:
+        self._prefix = in_flight.prefix
+        self._poll = in_flight.client.register_script(shared.POLL_SURVIVOR_LUA)
+        self._revoke = in_flight.client.register_script(shared.REVOKE_UNIQUE_LUA)
         self._report_end = report_end
         # By header and id, in the order in which they are due.
         self._watches: dict[tuple[str, str], Watch] = {}

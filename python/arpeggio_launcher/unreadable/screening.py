@@ -17,11 +17,11 @@ from kombu.exceptions import DecodeError
 from kombu.message import Message
 from kombu.utils.json import dumps
 
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..dead_letters import keep_dead_letter, message_in
 from ..intake import is_shutting_down
 from ..message_origin import origin_of
-from ..on_rabbitmq.book_entries import entry_of
+from ..on_rabbitmq.record_entries import entry_of
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..sent_canvases.step_endings import StepEndings
@@ -37,8 +37,8 @@ UNDECODED = ('MalformedBody', 'UnsupportedCompression')
 class Screening:
     _app: Celery = None
 
-    def __init__(self, books: Books, survivors: Survivors, canvas_steps: StepEndings) -> None:
-        self._books = books
+    def __init__(self, in_flight: InFlightRecord, survivors: Survivors, canvas_steps: StepEndings) -> None:
+        self._in_flight = in_flight
         self._survivors = survivors
         self._canvas_steps = canvas_steps
 
@@ -86,7 +86,7 @@ class Screening:
         """Waits for Redis, without which no task can begin either. False if the worker shuts down before."""
         while True:
             try:
-                keep_dead_letter(self._books, queue, fault.reason, fault.why, text)
+                keep_dead_letter(self._in_flight, queue, fault.reason, fault.why, text)
                 break
             except REDIS_ERRORS as error:
                 log(f'an unreadable message of {queue} cannot be kept as a dead letter now: {error}')

@@ -12,10 +12,10 @@ from pathlib import Path
 from kombu.message import Message
 from redis import Redis
 
-from arpeggio_launcher.books_of_held_messages import Books
-from arpeggio_launcher.on_rabbitmq.book_entries import tag_of
+from arpeggio_launcher.in_flight_record import InFlightRecord
+from arpeggio_launcher.on_rabbitmq.record_entries import tag_of
 from arpeggio_launcher.on_rabbitmq.held_messages import HeldMessages
-from arpeggio_launcher.on_rabbitmq.message_books import Batching, MessageBooks, Verdict
+from arpeggio_launcher.on_rabbitmq.rabbit_record import Batching, RabbitRecord, Verdict
 from arpeggio_launcher.pod import Pod
 from arpeggio_launcher.redis_errors import REDIS_ERRORS
 
@@ -51,8 +51,8 @@ def books_of(kind, url, pod_uid, prefix):
 
 class Current:
     def __init__(self, url, pod_uid, prefix):
-        self.books = books_of(Books, url, pod_uid, prefix)
-        self.record = MessageBooks(self.books, pod_uid, 'celery-task-meta-', Batching(['work'], permit_seconds=600))
+        self.books = books_of(InFlightRecord, url, pod_uid, prefix)
+        self.record = RabbitRecord(self.books, pod_uid, 'celery-task-meta-', Batching(['work'], permit_seconds=600))
 
     def take(self, text, queue, is_again, is_channel_dead):
         message = delivered(text, queue, is_again)

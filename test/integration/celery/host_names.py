@@ -39,7 +39,7 @@ def outcome_of(folder: str) -> dict[str, object]:
     ways = {
         'broker': lambda: app.connection_for_write().ensure_connection(max_retries=0).default_channel,
         'results': lambda: app.backend.client.ping(),
-        'books': lambda: servers.connect_to_books().ping(),
+        'books': lambda: servers.connect_to_in_flight_store().ping(),
         'record': lambda: servers.connect_to_results().ping(),
         'second store': lambda: SecondResultStore(servers, settings.of_results)._store_of(app).client.ping(),
     }

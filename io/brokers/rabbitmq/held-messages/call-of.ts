@@ -22,7 +22,7 @@ interface Envelope {
   readonly headers?: Readonly<Record<string, unknown>> | null;
 }
 
-/** The same as `call_of` in the launcher's `book_entries.py`. A text without an id is known by `otherwise`. */
+/** The same as `call_of` in the launcher's `record_entries.py`. A text without an id is known by `otherwise`. */
 export function callOf(text: string, otherwise: string): Call {
   const { body, headers: given } = envelopeIn(text);
   const headers = given ?? {};

@@ -1,5 +1,5 @@
 -- What the scripts of this folder share. The workers of both runtimes call them: `message-books.ts`, and
--- `on_rabbitmq/message_books.py` of the launcher.
+-- `on_rabbitmq/rabbit_record.py` of the launcher.
 --
 -- A call is `<id>.<retries>#<digest>`: what all copies of a message have in common, and a retry, a replacement or a call
 -- with other arguments has not (`call-of.ts`). Its key says what has become of it, and is all by which a copy is known.

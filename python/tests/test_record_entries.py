@@ -2,7 +2,7 @@ import json
 
 from kombu.message import Message
 
-from arpeggio_launcher.on_rabbitmq.book_entries import tag_of
+from arpeggio_launcher.on_rabbitmq.record_entries import tag_of
 from arpeggio_launcher.unreadable.faults import fault_in
 
 

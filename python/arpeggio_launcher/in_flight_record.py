@@ -2,7 +2,7 @@
 
 The name of the books is in a list before the worker takes its first message. So the operator can return exactly what a
 vanished pod had (`io/brokers/redis/celery-books.ts`). With Redis as broker, `on_redis/held_messages.py` writes the
-entries, and `app_settings.py` gives kombu these keys. With RabbitMQ, `on_rabbitmq/message_books.py` writes them.
+entries, and `app_settings.py` gives kombu these keys. With RabbitMQ, `on_rabbitmq/rabbit_record.py` writes them.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ MOST_REMEMBERED = 10_000
 FORGET = "redis.call('HDEL', KEYS[1], ARGV[1]) redis.call('ZREM', KEYS[2], ARGV[1])"
 
 
-class Books:
+class InFlightRecord:
     def __init__(self, client: Redis, prefix: str, pod: Pod, start: int, about: str) -> None:
         self.client = client
         self.prefix = prefix
@@ -87,7 +87,7 @@ class Books:
         """A time in the far future says that the task has not begun, so it is no suspect of what happens now."""
         self.client.zadd(self.index_key, {tag: time.time() + 1e9}, xx=True)
 
-    def enlist(self, pipe: Pipeline) -> None:
+    def register(self, pipe: Pipeline) -> None:
         """Each report makes the books known again, because Redis may have lost its data."""
         pipe.hsetnx(*self.enlisting)
         pipe.setnx(*self._counter)
@@ -121,9 +121,9 @@ def _call_on_connection(client: Redis, call: Callable[[], None]) -> None:
     pool.reset()
 
 
-def open_books(pod: Pod, servers: Servers) -> Books:
+def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
     """Gives this start of the container a number and books. Waits for Redis as long as that takes."""
-    client, prefix = servers.connect_to_books(), servers.books_prefix
+    client, prefix = servers.connect_to_in_flight_store(), servers.broker_prefix
     about = {
         'node': pod.node_name,
         'pool': pod.pool_type,
@@ -137,10 +137,10 @@ def open_books(pod: Pod, servers: Servers) -> Books:
     while True:
         try:
             (start,) = write_bounded(client, ('INCR', prefix + shared.STARTS_KEY + pod.uid))
-            books = Books(client, prefix, pod, start, json.dumps(about))
-            write_bounded(client, ('HSET', *books.enlisting))
-            note_start(client, prefix, pod.uid, books.start)
-            return books
+            in_flight = InFlightRecord(client, prefix, pod, start, json.dumps(about))
+            write_bounded(client, ('HSET', *in_flight.enlisting))
+            note_start(client, prefix, pod.uid, in_flight.start)
+            return in_flight
         except REDIS_ERRORS as error:
             if str(error) != told:
                 told = str(error)

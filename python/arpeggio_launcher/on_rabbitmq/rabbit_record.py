@@ -18,10 +18,10 @@ from typing import Any, Collection, Iterable, NamedTuple
 from kombu.message import Message
 
 from .. import shared_with_operator as shared
-from ..books_of_held_messages import Books
+from ..in_flight_record import InFlightRecord
 from ..redis_errors import REDIS_ERRORS
 from ..suspects.losses import count_in
-from .book_entries import call_of, entry_of, tag_of
+from .record_entries import call_of, entry_of, tag_of
 
 # Ends the tag of a message that RabbitMQ no longer has.
 RELEASED = '!'
@@ -96,21 +96,21 @@ class Finished(NamedTuple):
     text: str = ''
 
 
-class MessageBooks:
+class RabbitRecord:
     """Celery's loop and the lease call this. Methods raise `REDIS_ERRORS`, unless they say otherwise."""
 
-    def __init__(self, books: Books, pod_uid: str, start_of_results: str, batching: Batching) -> None:
+    def __init__(self, in_flight: InFlightRecord, pod_uid: str, start_of_results: str, batching: Batching) -> None:
         self.batching = batching
         self.permit = Permit()
-        self._books = books
-        self._batching_key = books.prefix + shared.BATCHING_KEY + books.incarnation
-        self._record = books.client.register_script(shared.RECORD_ON_RABBIT_LUA)
-        self._take = books.client.register_script(shared.TAKE_FROM_RABBIT_LUA)
-        self._finish = books.client.register_script(shared.FINISH_ON_RABBIT_LUA)
-        self._keep = books.client.register_script(shared.KEEP_ON_RABBIT_LUA)
-        self._park = books.client.register_script(shared.PARK_FROM_RABBIT_LUA)
-        self._lined_head = shared.TAG_START + books.incarnation + ':'
-        worker = {'prefix': books.prefix, 'pod': pod_uid, 'results': start_of_results}
+        self._in_flight = in_flight
+        self._batching_key = in_flight.prefix + shared.BATCHING_KEY + in_flight.incarnation
+        self._record = in_flight.client.register_script(shared.RECORD_ON_RABBIT_LUA)
+        self._take = in_flight.client.register_script(shared.TAKE_FROM_RABBIT_LUA)
+        self._finish = in_flight.client.register_script(shared.FINISH_ON_RABBIT_LUA)
+        self._keep = in_flight.client.register_script(shared.KEEP_ON_RABBIT_LUA)
+        self._park = in_flight.client.register_script(shared.PARK_FROM_RABBIT_LUA)
+        self._lined_head = shared.TAG_START + in_flight.incarnation + ':'
+        worker = {'prefix': in_flight.prefix, 'pod': pod_uid, 'results': start_of_results}
         self._worker = json.dumps({**worker, 'runsEqualCalls': True, 'olderFormat': 'Done'})
         # What this worker really has, by tag.
         self._held: dict[str, Held] = {}
@@ -163,7 +163,7 @@ class MessageBooks:
         with self._lock:
             self.flush()
             self.permit = self.permit._replace(queues=())
-            self._books.client.delete(self._batching_key)
+            self._in_flight.client.delete(self._batching_key)
 
     def note_lined(self, tag: str, call: str, queue: str, entry: str) -> None:
         """For a message that the script for Redis has entered into the books. Never raises."""
@@ -173,11 +173,11 @@ class MessageBooks:
             self.flush()
             self._run(self._take, [{**asked, 'id': call.rpartition('#')[0].rpartition('.')[0]}], [])
 
-    def finish_lined(self, tag: str, over_seconds: int, leaves_book: bool) -> bool:
+    def finish_lined(self, tag: str, over_seconds: int, removes_entry: bool) -> bool:
         """Returns whether Redis has heard it. Otherwise it does so before any other request."""
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
             leaving = _leaving(tag, self._held.pop(tag).call, over_seconds)
-            self._finished.append(Finished({**leaving, 'leavesBook': leaves_book}))
+            self._finished.append(Finished({**leaving, 'leavesBook': removes_entry}))
             self.flush()
             return True
         return False
@@ -189,7 +189,7 @@ class MessageBooks:
         return answer
 
     def read_rules(self) -> dict[bytes, bytes]:
-        return dict(self._books.client.hgetall(self._books.prefix + shared.QUEUE_RULES_KEY))
+        return dict(self._in_flight.client.hgetall(self._in_flight.prefix + shared.QUEUE_RULES_KEY))
 
     def look_at(self, queue: str) -> Answer:
         """Whether a task of this queue could begin now."""
@@ -247,7 +247,7 @@ class MessageBooks:
         """Makes the books say what this worker has. A Redis may have lost its last writes, or all its data."""
         with self._lock:
             self.flush()
-            recorded = {tag.decode() for tag in self._books.client.hkeys(self._books.messages_key)}
+            recorded = {tag.decode() for tag in self._in_flight.client.hkeys(self._in_flight.messages_key)}
             unknown = [tag for tag in recorded if not self.has(tag.rstrip(RELEASED))]
             self._finished += [self._ended_unheard(tag) for tag in unknown if not tag.startswith(self._lined_head)]
             self.flush()
@@ -275,7 +275,7 @@ class MessageBooks:
         request = {
             'taken': self._taken_by_queue,
             'queues': list(self.batching.queues),
-            'incarnation': self._books.incarnation,
+            'incarnation': self._in_flight.incarnation,
         }
         previous, asked_at = self.permit, time.monotonic()
         self.permit = previous._replace(queues=())  # In case of an error.
@@ -292,7 +292,7 @@ class MessageBooks:
 
     def _ended_unheard(self, tag: str) -> Finished:
         """Redis has lost the end of a task, and probably its result. If anybody waits for that, it runs again."""
-        entry = '' if tag in self._books.acknowledged_early else self._books.entry_of(tag).decode()
+        entry = '' if tag in self._in_flight.acknowledged_early else self._in_flight.entry_of(tag).decode()
         headers = json.loads(entry)[0]['headers'] if entry else {}
         is_awaited = bool(entry) and (not headers.get('ignore_result') or headers.get('group'))
         return Finished({'tag': tag.rstrip(RELEASED), 'leavesBook': True}, _sendable(entry) if is_awaited else '')
@@ -324,7 +324,7 @@ class MessageBooks:
 
     def _run(self, script: Any, messages: Iterable[dict[str, Any]], texts: Iterable[str], **more: Any) -> Any:
         request = json.dumps({'now': round(time.time(), 3), 'messages': list(messages), **more}, ensure_ascii=False)
-        return script(keys=[self._books.messages_key, self._books.index_key], args=[self._worker, request, *texts])
+        return script(keys=[self._in_flight.messages_key, self._in_flight.index_key], args=[self._worker, request, *texts])
 
 
 def may_be_copy(message: Message) -> bool:
