@@ -68,7 +68,7 @@ class Draft:
         name = call.sig.task
         needs_result = f'apply_async or the router of {name} needs the result of the step before'
         try:
-            apply = functools.partial(self._apply, task, is_errback and _is_called_in_place(task), is_sent_at_once)
+            apply = functools.partial(self._apply, task, is_errback and _is_called_inline(task), is_sent_at_once)
             modules = _modules_with_hooks(self._app, task)
             call.has_hooks = bool(modules)
             if modules:
@@ -87,13 +87,13 @@ class Draft:
             raise UnsupportedCanvas(needs_result)
         call.args = args[len(self._input) :]
 
-    def _apply(self, task: Task | None, is_called_in_place: bool, is_sent_at_once: bool) -> None:
+    def _apply(self, task: Task | None, is_called_inline: bool, is_sent_at_once: bool) -> None:
         call = self._call
         args, options = (*self._input, *call.args), {**call.options, 'producer': self}
         if options.get('headers'):
             # Hooks write into it, and it belongs to the caller's signature or to several steps.
             options['headers'] = dict(options['headers'])
-        if task is not None and not is_called_in_place:
+        if task is not None and not is_called_inline:
             try:
                 task.apply_async(args, dict(call.kwargs), **options)
                 return
@@ -142,7 +142,7 @@ def _modules_with_hooks(app: Celery, task: Task | None) -> set[str]:
     return {home_of(each) for each in found if each is not None and is_of_app(each)}
 
 
-def _is_called_in_place(task: Task | None) -> bool:
+def _is_called_inline(task: Task | None) -> bool:
     """Celery sends no message for an errback that takes the request, the exception and the traceback."""
     header = getattr(task, '__header__', None)
     return header is not None and not isinstance(header, functools.partial) and arity_greater(header, 1)

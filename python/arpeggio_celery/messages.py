@@ -43,10 +43,10 @@ class Messages:
         self._unannounced: dict[Call, Options] = {}
 
     def draft(self, steps: Steps) -> None:
-        placed = list(_placed(steps, Origin()))
-        self._without_id = {call for call, _ in placed if 'task_id' not in call.options}
+        positioned = list(_with_origins(steps, Origin()))
+        self._without_id = {call for call, _ in positioned if 'task_id' not in call.options}
         # First steps come last: if an effect escapes the watch, a fall-back for a later step finds them untouched.
-        for call, origin in sorted(placed, key=lambda each: not each[1].gives_input):
+        for call, origin in sorted(positioned, key=lambda each: not each[1].gives_input):
             call.options.setdefault('task_id', str(uuid4()))
             Draft(self._app, self._effects, call, origin.gives_input).complete(
                 origin.is_errback, not origin.gives_input
@@ -135,19 +135,19 @@ class Messages:
         return changed
 
 
-def _placed(steps: Steps, origin: Origin) -> Iterator[tuple[Call, Origin]]:
+def _with_origins(steps: Steps, origin: Origin) -> Iterator[tuple[Call, Origin]]:
     """Each call, with whether it gets a result and is an errback. Gives groups their ids, and members their places."""
     for step in steps:
         after = origin._replace(gives_input=True)
         if isinstance(step, Call):
             yield step, origin
             for handler in step.links:
-                yield from _placed(handler, after)
+                yield from _with_origins(handler, after)
             for handler in step.errbacks:
-                yield from _placed(handler, after._replace(is_errback=True))
+                yield from _with_origins(handler, after._replace(is_errback=True))
         else:
             group_id = step.options.setdefault('task_id', str(uuid4()))
             for index, member in enumerate(step.members):
                 member[-1].options.update(group_id=group_id, group_index=index)
-                yield from _placed(member, origin)
+                yield from _with_origins(member, origin)
         origin = after

@@ -61,19 +61,19 @@ class Recorder:
                     continue
                 # Behind `autoretry_for`, so that it also holds for a stand-in.
                 inner = '_orig_run' if getattr(task.run, '__wrapped__', 0) == vars(task).get('_orig_run') else 'run'
-                undo.enter_context(replaced(task, inner, self._in_place(name, getattr(task, inner))))
+                undo.enter_context(replaced(task, inner, self._stubbed(name, getattr(task, inner))))
                 undo.enter_context(replaced(task, 'run', self._noting(task, task.run)))
             yield
 
-    def _in_place(self, name: str, own: Callable[..., Any]) -> Callable[..., Any]:
+    def _stubbed(self, name: str, own: Callable[..., Any]) -> Callable[..., Any]:
         @functools.wraps(own)
-        def in_place(*args: Any, **kwargs: Any) -> Any:
+        def stubbed(*args: Any, **kwargs: Any) -> Any:
             is_overdue, self._is_overdue = self._is_overdue, False
             if is_overdue:
                 raise SoftTimeLimitExceeded
             return self.stand_ins.get(name, own)(*args, **kwargs)
 
-        return in_place
+        return stubbed
 
     def _noting(self, task: Task, run: Callable[..., Any]) -> Callable[..., Any]:
         @functools.wraps(run)
@@ -91,9 +91,9 @@ class Recorder:
     def _call(self, name: str, run: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
         from arpeggio_local import link
 
-        place = link.ask('place')
-        self._is_overdue = place['isOverdue']
-        where = (place['path'], place.get('item'), place['attempt'], place['queue'], time_of(place['atMs']))
+        location = link.ask('place')
+        self._is_overdue = location['isOverdue']
+        where = (location['path'], location.get('item'), location['attempt'], location['queue'], time_of(location['atMs']))
         call = Call(name, tuple(map(_as_it_is, args)), _as_it_is(kwargs), *where)
         self.calls.append(call)
         try:

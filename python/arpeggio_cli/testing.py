@@ -99,11 +99,11 @@ class Workflows:
             return {'json': dumps(dict(workflow))}
         if isinstance(workflow, str) and re.search(r'\n|: |^\s*\{', workflow):
             return {'text': workflow}
-        places = dict.fromkeys(os.path.abspath(os.path.join(each, workflow)) for each in (self._folder, os.getcwd()))
-        for path in places:
+        locations = dict.fromkeys(os.path.abspath(os.path.join(each, workflow)) for each in (self._folder, os.getcwd()))
+        for path in locations:
             if os.path.isfile(path):
                 return {'path': path}
-        raise WorkflowError(f'there is no file {" or ".join(places)}')
+        raise WorkflowError(f'there is no file {" or ".join(locations)}')
 
 
 def _demand_usable(stand_ins: Mapping[str, object], start_at: object, **counts: object) -> None:

@@ -66,9 +66,9 @@ def fits_broker(transport: object, servers: Servers) -> bool:
 
 
 def _parts_of(url: str) -> tuple[Any, ...]:
-    place = urlsplit(re.split(r';\s*(?=[\w+]+://)', url)[0])  # A password may have a semicolon too.
-    user, password, path = (unquote(each or '') or None for each in (place.username, place.password, place.path[1:]))
-    return place.hostname, place.port, user, password, path
+    parsed = urlsplit(re.split(r';\s*(?=[\w+]+://)', url)[0])  # A password may have a semicolon too.
+    user, password, path = (unquote(each or '') or None for each in (parsed.username, parsed.password, parsed.path[1:]))
+    return parsed.hostname, parsed.port, user, password, path
 
 
 def _tls_of(url: str, servers: Servers) -> object:

@@ -138,5 +138,5 @@ def _scheme_of(url: object) -> str:
 def _needs_home() -> bool:
     """Whether Python finds packages through the image's HOME, as with `pip --user` and Poetry."""
     home, celery = os.environ.get('HOME', '').rstrip('/'), find_spec('celery')
-    places = [sys.prefix, celery.origin or '' if celery else '', *sys.path]
-    return bool(home) and any(place.startswith(home + '/.') for place in places)
+    locations = [sys.prefix, celery.origin or '' if celery else '', *sys.path]
+    return bool(home) and any(location.startswith(home + '/.') for location in locations)

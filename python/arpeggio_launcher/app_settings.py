@@ -17,7 +17,7 @@ from . import address_settings
 from .named_settings import replaced_in
 from .pod import Pod
 from .pod_status import log
-from .servers import Servers, places_in
+from .servers import Servers, split_urls
 
 # kombu would hand the message of a long task to another worker. The operator returns those of dead workers.
 TEN_YEARS_SECONDS = 315_360_000
@@ -178,7 +178,7 @@ def _for_results(servers: Servers) -> dict[str, Any]:
         settings['redis_socket_timeout'] = SENTINEL_TIMEOUT_SECONDS
         if servers.sentinel_tls:
             settings['redis_backend_use_ssl'] = servers.trust
-        username = places_in(servers.results_url)[0].username
+        username = split_urls(servers.results_url)[0].username
         if username:
             settings['redis_username'] = unquote(username)  # Celery 5.2 does not take it from the URL.
     return settings

@@ -231,7 +231,7 @@ def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
     yield wrap('kombu.transport.redis:QoS.ack', intake.ask_after_end, lost.remove_now_or_later)
     yield wrap('kombu.transport.redis:QoS.reject', lost.return_now_or_later)
     yield wrap('kombu.transport.redis:QoS.restore_unacked', lost.restore_only_unbegun)
-    yield wrap('kombu.transport.redis:Channel._do_restore_message', mark_as_unbegun, lost.keep_place_in_line)
+    yield wrap('kombu.transport.redis:Channel._do_restore_message', mark_as_unbegun, lost.keep_key_queue_position)
     for name in ('_q_for_pri', '_get_message_priority', '_in_poll'):
         yield rely_on(f'kombu.transport.redis:Channel.{name}')
     yield rely_on('kombu.transport.redis:Transport._deliver')

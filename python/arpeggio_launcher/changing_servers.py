@@ -20,7 +20,7 @@ from redis.sentinel import SentinelManagedConnection
 
 from .locked_out import LockedOut
 from .pod import Pod
-from .servers import Servers, places_in
+from .servers import Servers, split_urls
 
 Account = Tuple[str, str]
 Accounts = Dict[Hashable, Account]
@@ -41,9 +41,9 @@ class ChangingServers:
         self._starting_process: int | None = os.getpid()
 
     def connect_to_redis(self, connect: Callable[..., Any], connection: Connection, *args: Any, **kwargs: Any) -> Any:
-        place = None if connection._sock else self._own_place(connection)
-        while place is not None:
-            tried = self._current[place]
+        address = None if connection._sock else self._own_address(connection)
+        while address is not None:
+            tried = self._current[address]
             connection.username, connection.password = tried[0] or None, tried[1] or None
             if isinstance(connection, SSLConnection):
                 self._trust_secret(connection)
@@ -51,7 +51,7 @@ class ChangingServers:
                 return connect(connection, *args, **kwargs)
             except RedisAway as error:
                 is_refused = isinstance(error, AuthenticationError)
-                if is_refused and self._current[place] != tried:
+                if is_refused and self._current[address] != tried:
                     continue
                 if is_refused or 'CERTIFICATE_VERIFY_FAILED' in str(error):
                     self._locked_out.note_refusal()
@@ -65,28 +65,28 @@ class ChangingServers:
         except (AuthenticationError, ResponseError) as error:
             is_refused = isinstance(error, AuthenticationError) or REFUSED.search(str(error))
             is_demoted = isinstance(error, ReadOnlyError) or DEMOTED.search(str(error))
-            place = self._own_place(connection) if is_refused or is_demoted else None
-            if place is None:
+            address = self._own_address(connection) if is_refused or is_demoted else None
+            if address is None:
                 raise
             connection.disconnect()
             if not is_refused:
                 raise RedisAway(f'this Redis is no longer the primary: {error}') from error
-            self._read_again(place)
+            self._read_again(address)
             raise AuthenticationError(str(error)) from error
 
     def connect_to_rabbitmq(self, establish: Callable[..., Any], transport: Any) -> Any:
         client = transport.client
-        place = _rabbitmq_place(client)
-        if not self._is_own(place, client, (client.userid or 'guest', client.password or 'guest')):
+        address = _rabbitmq_address(client)
+        if not self._is_own(address, client, (client.userid or 'guest', client.password or 'guest')):
             return establish(transport)
         while True:
-            tried = self._current[place]
+            tried = self._current[address]
             client.userid, client.password = tried
             try:
                 connection = establish(transport)
             except AccessRefused as error:
-                self._read_again(place)
-                if self._current[place] != tried:
+                self._read_again(address)
+                if self._current[address] != tried:
                     continue
                 if self._starting_process == os.getpid():
                     raise
@@ -101,26 +101,26 @@ class ChangingServers:
         if ca_file or str(connection.ca_certs).startswith(self._pod.connection_folder):
             connection.ca_certs = ca_file
 
-    def _own_place(self, connection: Connection) -> Hashable | None:
+    def _own_address(self, connection: Connection) -> Hashable | None:
         if isinstance(connection, SentinelManagedConnection):
-            place: Hashable = (connection.connection_pool.service_name, int(connection.db or 0))
+            address: Hashable = (connection.connection_pool.service_name, int(connection.db or 0))
         elif hasattr(connection, 'port'):
-            place = (_host(connection.host), int(connection.port), int(connection.db or 0))
+            address = (_host(connection.host), int(connection.port), int(connection.db or 0))
         else:
             return None  # A socket file.
-        is_own = self._is_own(place, connection, (connection.username or '', connection.password or ''))
-        return place if is_own else None
+        is_own = self._is_own(address, connection, (connection.username or '', connection.password or ''))
+        return address if is_own else None
 
-    def _is_own(self, place: Hashable, client: Any, account: Account) -> bool:
+    def _is_own(self, address: Hashable, client: Any, account: Account) -> bool:
         """Marks the client, because its account may change."""
-        if place in self._first and account in (self._first[place], self._current[place]):
+        if address in self._first and account in (self._first[address], self._current[address]):
             client.arpeggio_follows_secret = True
-        return place in self._first and hasattr(client, 'arpeggio_follows_secret')
+        return address in self._first and hasattr(client, 'arpeggio_follows_secret')
 
-    def _read_again(self, place: Hashable) -> None:
+    def _read_again(self, address: Hashable) -> None:
         """A Secret that names another server now says nothing about this one."""
         try:
-            self._current[place] = _accounts_of(Servers(self._pod, {}))[place]
+            self._current[address] = _accounts_of(Servers(self._pod, {}))[address]
         except (KeyError, ValueError):
             return
 
@@ -130,26 +130,26 @@ def _accounts_of(servers: Servers) -> Accounts:
     if not servers.is_rabbitmq:
         return {**accounts, **_redis_accounts(servers.broker_url, servers.broker_sentinels)}
     broker = BrokerConnection(servers.broker_url)
-    return {**accounts, _rabbitmq_place(broker): (broker.userid or 'guest', broker.password or 'guest')}
+    return {**accounts, _rabbitmq_address(broker): (broker.userid or 'guest', broker.password or 'guest')}
 
 
 def _redis_accounts(url: str, sentinels: dict[str, Any]) -> Accounts:
-    places = places_in(url) if url.lower().startswith(('redis', 'sentinel')) else []
-    if not places:
+    addresses = split_urls(url) if url.lower().startswith(('redis', 'sentinel')) else []
+    if not addresses:
         return {}
-    first = places[0]
+    first = addresses[0]
     db, account = int(first.path.strip('/') or 0), (unquote(first.username or ''), unquote(first.password or ''))
     if not sentinels:
         return {(_host(first.hostname), first.port or 6379, db): account}
     own = sentinels['sentinel_kwargs']
     accounts: Accounts = {
         (_host(each.hostname), each.port or 26379, 0): (own.get('username', ''), own.get('password', ''))
-        for each in places
+        for each in addresses
     }
     return {**accounts, (sentinels['master_name'], db): account}
 
 
-def _rabbitmq_place(client: BrokerConnection) -> Hashable:
+def _rabbitmq_address(client: BrokerConnection) -> Hashable:
     """kombu fills in the usual port when it connects."""
     return _host(client.hostname), None if client.port in (5671, 5672) else client.port, client.virtual_host or '/'
 

@@ -23,17 +23,17 @@ def advice_on_rights(error: BaseException | None) -> str | None:
 
 def _advice(path: str) -> str:
     # The file may be missing, or lie behind a folder that is closed.
-    place = path
-    while not os.path.exists(place):
-        place = os.path.dirname(place)
-    refusal = f'pools never run as root, and user {os.getuid()} lacks rights for {place}'
-    if place in SYSTEM_FOLDERS:
+    location = path
+    while not os.path.exists(location):
+        location = os.path.dirname(location)
+    refusal = f'pools never run as root, and user {os.getuid()} lacks rights for {location}'
+    if location in SYSTEM_FOLDERS:
         return f'{refusal}: let the app use /tmp, or make {path} in the Dockerfile and end that with {_opening(path)}'
-    owner = os.stat(place).st_uid
+    owner = os.stat(location).st_uid
     ways = [] if owner in (0, os.getuid()) else [f'set spec.runAsUser to {owner}']
-    ways.append(f'end the Dockerfile with {_opening(place)}')
-    if place != path and os.access(place, os.R_OK | os.X_OK) and not _holds_code(place):
-        ways.append(f'add an emptyDir to spec.volumes at {place}')
+    ways.append(f'end the Dockerfile with {_opening(location)}')
+    if location != path and os.access(location, os.R_OK | os.X_OK) and not _holds_code(location):
+        ways.append(f'add an emptyDir to spec.volumes at {location}')
     return f'{refusal}: {", or ".join(ways)}'
 
 

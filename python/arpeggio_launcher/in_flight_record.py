@@ -19,7 +19,7 @@ from redis import Redis
 from redis.client import Pipeline
 
 from . import shared_with_operator as shared
-from .early_places import EarlyPlaces
+from .early_ack_permits import EarlyAckPermits
 from .full_redis.refused_calls import write_bounded
 from .pod import Pod
 from .pod_status import log
@@ -50,7 +50,7 @@ class InFlightRecord:
         self.held: set[str] = set()
         # The latest tags of tasks that must never run twice, also if Redis forgets their acknowledgement.
         self.acknowledged_early: deque[str] = deque(maxlen=MOST_REMEMBERED)
-        self.early = EarlyPlaces(client, prefix + shared.EARLY_TAGS_KEY + self.messages_key)
+        self.early = EarlyAckPermits(client, prefix + shared.EARLY_TAGS_KEY + self.messages_key)
         # Tags of ended tasks whose entries are still there. The next report removes them.
         self.to_remove: set[str] = set()
         # The arguments of the HSETNX that makes the books known.

@@ -60,7 +60,7 @@ class Intake(ABC):
         consumer._maximum_prefetch_restored = True
         return closed
 
-    def note_place_free(self) -> None:  # noqa: B027
+    def on_permit_released(self) -> None:  # noqa: B027
         """A task that was acknowledged early has ended, so the next one of its key may begin. Any thread calls it."""
 
     def end(self) -> None:  # noqa: B027

@@ -37,7 +37,7 @@ MOST_REFUSALS = 30
 class PatientSending:
     def __init__(self, in_flight: InFlightRecord, broker_url: str, leave_after_seconds: float | None) -> None:
         self._in_flight = in_flight
-        self._own_places = places_of(broker_url)
+        self._own_addresses = addresses_of(broker_url)
         is_rabbitmq = broker_url.lower().startswith('amqp')
         self._leave_after_seconds = (leave_after_seconds or LEAVE_AFTER_SECONDS) if is_rabbitmq else math.inf
         # By queue, when RabbitMQ last failed to take a message that was then left. A success removes the entry.
@@ -52,7 +52,7 @@ class PatientSending:
             retries = retries_by_default if options.get('retry') is None else options['retry']
             is_own = not retries or options.get('retry_policy')
             # Another broker may be gone for good, and the operator would send its messages to that of the pool.
-            is_elsewhere = place_of(producer.connection) not in self._own_places
+            is_elsewhere = address_of(producer.connection) not in self._own_addresses
             return send(producer if is_own or is_elsewhere else _PatientProducer(producer, self), *args, **options)
 
         return send_patiently
@@ -108,12 +108,12 @@ class _PatientProducer:
         return self._sending.publish(self._producer, body, options)
 
 
-def places_of(broker_url: str) -> set[tuple[object, ...]]:
+def addresses_of(broker_url: str) -> set[tuple[object, ...]]:
     """A URL may name several Sentinels."""
-    return {place_of(Connection(url)) for url in broker_url.split(';')}
+    return {address_of(Connection(url)) for url in broker_url.split(';')}
 
 
-def place_of(connection: Connection) -> tuple[object, ...]:
+def address_of(connection: Connection) -> tuple[object, ...]:
     """kombu fills in the usual port, and the address of localhost, when it connects."""
     host = '127.0.0.1' if connection.hostname == 'localhost' else connection.hostname
     return host, None if connection.port in (5671, 5672) else connection.port, connection.virtual_host or '/'

@@ -44,7 +44,7 @@ def missing_targets(replacements: Sequence[Replacement]) -> list[str]:
     missing = []
     for target, _ in replacements:
         try:
-            getattr(*_place_of(target))
+            getattr(*_resolve_target(target))
         except (ImportError, AttributeError):
             missing.append(target.replace(':', '.'))
     return missing
@@ -55,7 +55,7 @@ def replace_all(replacements: Sequence[Replacement]) -> Callable[[], None]:
     before = []
     for target, make in replacements:
         if make:
-            owner, name = _place_of(target)
+            owner, name = _resolve_target(target)
             before.append((owner, name, getattr(owner, name)))
             setattr(owner, name, make(getattr(owner, name)))
 
@@ -66,7 +66,7 @@ def replace_all(replacements: Sequence[Replacement]) -> Callable[[], None]:
     return undo
 
 
-def _place_of(target: str) -> tuple[object, str]:
+def _resolve_target(target: str) -> tuple[object, str]:
     module, path = target.split(':')
     *owners, name = path.split('.')
     return functools.reduce(getattr, owners, import_module(module)), name

@@ -103,7 +103,7 @@ class SecondResultStore:
             return store(task_id, *args, **kwargs)
         try:
             # In the same place, the operator would hear the app's form of the result first.
-            if _place_of(own) != _place_of(self._store_of(own.app)):
+            if _location_of(own) != _location_of(self._store_of(own.app)):
                 store(task_id, *args, **kwargs)
         except Exception as error:  # The Workflow does not depend on this copy.
             log(f"the app's own result store did not take the state of task {task_id}: {error!r}")
@@ -119,7 +119,7 @@ class SecondResultStore:
         return self._of_thread.store
 
 
-def _place_of(store: Backend) -> object:
+def _location_of(store: Backend) -> object:
     if not isinstance(store, RedisBackend):
         return None
     return [store.task_keyprefix, *(store.connparams.get(part) for part in ('host', 'port', 'db'))]

@@ -56,10 +56,10 @@ class Servers:
         url = url.strip()
         if _names_sentinels(url):
             # Celery takes account and database from any of the URLs.
-            places = places_in(url)
-            account, at, _ = places[0].netloc.rpartition('@')
-            db = places[0].path.strip('/') or '0'
-            return ';'.join(f'sentinel://{account}{at}{place.netloc.rpartition("@")[2]}/{db}' for place in places)
+            addresses = split_urls(url)
+            account, at, _ = addresses[0].netloc.rpartition('@')
+            db = addresses[0].path.strip('/') or '0'
+            return ';'.join(f'sentinel://{account}{at}{address.netloc.rpartition("@")[2]}/{db}' for address in addresses)
         url = plain_url(url)
         return url + '?' + urlencode(self.trust) if url.lower().startswith('rediss://') else url
 
@@ -76,13 +76,13 @@ class Servers:
     def _connect(self, url: str, sentinels: Mapping[str, Any]) -> Redis:
         if not _names_sentinels(url):
             return Redis.from_url(url, **TIMEOUTS)
-        places = places_in(url)
+        addresses = split_urls(url)
         return Sentinel(
-            [(place.hostname, place.port or 26379) for place in places],
+            [(address.hostname, address.port or 26379) for address in addresses],
             sentinel_kwargs=sentinels['sentinel_kwargs'],
-            db=int(places[0].path.strip('/')),
-            username=unquote(places[0].username or '') or None,
-            password=unquote(places[0].password or '') or None,
+            db=int(addresses[0].path.strip('/')),
+            username=unquote(addresses[0].username or '') or None,
+            password=unquote(addresses[0].password or '') or None,
             **TIMEOUTS,
             **({**self.trust, 'ssl': True} if self.sentinel_tls else {}),
         ).master_for(sentinels['master_name'])
@@ -91,7 +91,7 @@ class Servers:
         return broker_prefix(self.results_prefix, unquote(urlsplit(self.broker_url).path[1:]) or '/')
 
 
-def places_in(url: str) -> list[SplitResult]:
+def split_urls(url: str) -> list[SplitResult]:
     return [urlsplit(each.strip()) for each in url.split(';') if each.strip()]
 
 

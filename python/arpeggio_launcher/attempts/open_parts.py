@@ -35,10 +35,10 @@ class OpenParts:
         if not (is_step_id(step_id) and headers.get('id')):
             return
         # Only the broker knows where an exchange puts the message.
-        place = ('0' if headers.get('ignore_result') else '1') + ('' if exchange else routing_key or '')
+        destination = ('0' if headers.get('ignore_result') else '1') + ('' if exchange else routing_key or '')
         key = f'{self._prefix}{step_id}'
         with contextlib.suppress(*REDIS_ERRORS), self._client.pipeline(transaction=False) as pipe:
-            pipe.hset(key, headers['id'], place).pexpire(key, KEPT_MS).execute()
+            pipe.hset(key, headers['id'], destination).pexpire(key, KEPT_MS).execute()
 
     def close_replaced(self, replace: Callable[..., Any], task: Task, sig: Signature) -> Any:
         """The task that takes over the id may be sent much later, and to another queue."""

@@ -13,7 +13,7 @@ from typing import Any, Callable, Iterator, NamedTuple, Sequence
 from kombu import Connection, Producer, Queue
 from kombu.utils.encoding import ensure_bytes
 
-from ..patient_sending import place_of
+from ..patient_sending import address_of
 
 
 class Captured(NamedTuple):
@@ -46,7 +46,7 @@ class Captured(NamedTuple):
 
 class Capture:
     def __init__(self, broker_url: str) -> None:
-        self._own_places = {place_of(Connection(url)) for url in broker_url.split(';')}
+        self._own_addresses = {address_of(Connection(url)) for url in broker_url.split(';')}
         self._of_thread = threading.local()
 
     @contextlib.contextmanager
@@ -58,7 +58,7 @@ class Capture:
             del self._of_thread.messages
 
     def take(self, publish: Callable[..., Any], producer: Producer, *args: Any, **kwargs: Any) -> Any:
-        if not hasattr(self._of_thread, 'messages') or place_of(producer.connection) not in self._own_places:
+        if not hasattr(self._of_thread, 'messages') or address_of(producer.connection) not in self._own_addresses:
             return publish(producer, *args, **kwargs)
         self._of_thread.messages.append(Captured(*args[: len(Captured._fields)]))
         return None

@@ -22,7 +22,7 @@ from .killed_child import MemoryKills
 
 if TYPE_CHECKING:
     from ..attempts.observer import AttemptObserver
-    from ..early_places import EarlyPlaces
+    from ..early_ack_permits import EarlyAckPermits
     from ..failed_messages import FailedMessages
     from ..intake import Intake
     from ..kept_logs.keeper import LogKeeper
@@ -40,7 +40,7 @@ class Conclusion:
     requeues: Requeues
     work: WorkDone
     logs: LogKeeper | None = None
-    early: EarlyPlaces | None = None
+    early: EarlyAckPermits | None = None
     survivors: Survivors | None = None
     canvas_steps: StepEndings | None = None
     kills: MemoryKills = field(default_factory=MemoryKills)
@@ -73,7 +73,7 @@ class Conclusion:
         finally:
             unsettled_requests.discard(request)
             self.free_slot(request)
-            self._free_place(request)
+            self._release_permit(request)
             self.attempts.note_end(request, ending)
             if self.logs:
                 self.logs.note_end(request, ending)
@@ -87,10 +87,10 @@ class Conclusion:
         if self.survivors:
             self.survivors.report_end(request, ending)
 
-    def _free_place(self, request: Request) -> None:
+    def _release_permit(self, request: Request) -> None:
         if self.early and self.early.running and self.intake.tag_of(request) in self.early.running:
             self.early.leave(self.intake.tag_of(request))
-            self.intake.note_place_free()
+            self.intake.on_permit_released()
 
     def _decide(self, request: Request, ending: Ending) -> None:
         if ending.settlement is Settlement.REQUEUE or (isinstance(ending.error, Reject) and ending.error.requeue):

@@ -54,8 +54,8 @@ class Schedule:
         """Returns `Stored`, `Revoked` or `Off` (`StoreVerdict` in `io/brokers/schedule.ts`)."""
         in_flight = self._in_flight
         self.offered += 1
-        *place, text = entry
-        (verdict,) = self._call('store', in_flight.messages_key, in_flight.index_key, *place, delay_seconds * 1000, text)
+        *fields, text = entry
+        (verdict,) = self._call('store', in_flight.messages_key, in_flight.index_key, *fields, delay_seconds * 1000, text)
         self._look_within(delay_seconds)
         return str(verdict.decode())
 

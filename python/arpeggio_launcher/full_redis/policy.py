@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any, Callable, Sequence
 from celery import current_task
 from redis.exceptions import ResponseError
 
-from ..patient_sending import place_of, places_of
+from ..patient_sending import address_of, addresses_of
 from ..pod_status import log
 from ..servers import Servers
 from ..shared_with_operator import KEY_OVERHEAD_BYTES, STORE_IF_FREE_LUA
@@ -59,7 +59,7 @@ class FullRedis:
         self.waits = MemoryWaits()
         self._in_flight = in_flight
         self._results_url = servers.results_url
-        self._broker_places = places_of(servers.broker_url)
+        self._broker_addresses = addresses_of(servers.broker_url)
         self._broker_key, self._results_key = in_flight.prefix + 'arp:probe', servers.results_prefix + 'arp:probe'
         self._broker_server = _server_of(in_flight.client.connection_pool)
         self._results_server = _server_of(servers.connect_to_results().connection_pool)
@@ -82,7 +82,7 @@ class FullRedis:
 
     def pool_of_channel(self, get_pool: Callable[..., Any], channel: Channel, *args: Any, **kwargs: Any) -> Any:
         pool = get_pool(channel, *args, **kwargs)
-        if channel.connection and place_of(channel.connection.client) in self._broker_places:
+        if channel.connection and address_of(channel.connection.client) in self._broker_addresses:
             handle_refusals(pool, self._write_to_broker)
         return pool
 

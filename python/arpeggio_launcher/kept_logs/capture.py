@@ -37,7 +37,7 @@ class Capture:
         self._slots: Slots | None = None
         # By thread or greenlet. Where a process runs one task at a time, all its threads write for that task.
         self._attempts: dict[object, _Attempt] = {}
-        self._place: Callable[[], object] = get_ident
+        self._context_id: Callable[[], object] = get_ident
         self._numbers = range(0)
 
     def listen(self, slots: Slots) -> None:
@@ -51,19 +51,19 @@ class Capture:
         trace = build(name, *args, **options)
         if options.get('eager') or self._slots is None:
             return trace
-        self._find_place(self._slots)
-        attempts, place_of, frees = self._attempts, self._place, self._pod.keep_logs != 'All'
+        self._choose_context(self._slots)
+        attempts, context_id_of, frees = self._attempts, self._context_id, self._pod.keep_logs != 'All'
 
         @functools.wraps(trace)
         def trace_with_log(uuid: str, args: Any, kwargs: Any, request: Any = None) -> Any:
-            place = place_of()
-            if place in attempts:
+            context_id = context_id_of()
+            if context_id in attempts:
                 return trace(uuid, args, kwargs, request)
-            attempt = attempts[place] = _Attempt((uuid, request and request.get('retries'), name))
+            attempt = attempts[context_id] = _Attempt((uuid, request and request.get('retries'), name))
             try:
                 outcome = trace(uuid, args, kwargs, request)
             finally:
-                del attempts[place]
+                del attempts[context_id]
             # Any other slot is freed by the main process, when it has read it.
             if attempt.slot and frees and outcome[1] is None:
                 attempt.slot.free()
@@ -71,15 +71,15 @@ class Capture:
 
         return trace_with_log
 
-    def _find_place(self, slots: Slots) -> None:
+    def _choose_context(self, slots: Slots) -> None:
         index = getattr(current_process(), 'index', None)
         is_child = self._pod.pool_type == 'prefork' and index is not None
-        self._place = int if is_child or self._pod.pool_type == 'solo' else get_ident
+        self._context_id = int if is_child or self._pod.pool_type == 'solo' else get_ident
         every = range(slots.count)
         self._numbers = every[SLOTS_OF_PROCESS * (index or 0) :][:SLOTS_OF_PROCESS] if is_child else every
 
     def _write(self, write: Callable[[str], int], text: str) -> int:
-        attempt = self._attempts.get(self._place())
+        attempt = self._attempts.get(self._context_id())
         if attempt and self._slots and isinstance(text, str):
             if not attempt.slot:
                 attempt.slot = self._slots.claim(self._numbers, label_of(*attempt.about), attempt.began_ns)

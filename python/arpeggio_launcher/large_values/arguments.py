@@ -37,14 +37,14 @@ class LargeArguments:
         """The same arguments, with values in the places of the references that have the mark of the message."""
         sources = Sources(self._store, self._read_kept, run_of(request))
         reader = ValueReader(request.get(shared.GIVEN_VALUES_HEADER)[0], sources)
-        places = request.get(shared.STREAM_HEADER) or ()
+        positions = request.get(shared.STREAM_HEADER) or ()
         # By identity, because the app's own `__call__` may have put other arguments in front.
-        streamed_ids = {id(each) for at, each in enumerate(request.args or ()) if at in places}
+        streamed_ids = {id(each) for at, each in enumerate(request.args or ()) if at in positions}
         values: list[Any] = []
         for each in args:
             values += [streamed(reader, each)] if id(each) in streamed_ids else reader.whole([each])
         named = {
-            name: streamed(reader, each) if name in places else reader.whole(each) for name, each in kwargs.items()
+            name: streamed(reader, each) if name in positions else reader.whole(each) for name, each in kwargs.items()
         }
         return values, named
 

@@ -116,15 +116,15 @@ def _tensor_of(value: Any) -> tuple[Tensor, dict[str, Any]]:
 
 
 def _file_of(metadata: dict[str, str], tensors: list[Tensor]) -> bytes:
-    placed = sorted(enumerate(tensors), key=lambda each: -struct.calcsize('<' + TYPES[each[1].dtype][1]))
+    ordered = sorted(enumerate(tensors), key=lambda each: -struct.calcsize('<' + TYPES[each[1].dtype][1]))
     entries: dict[str, object] = {'__metadata__': metadata}
     end = 0
-    for name, (dtype, shape, data) in placed:
+    for name, (dtype, shape, data) in ordered:
         entries[str(name)] = {'dtype': dtype, 'shape': shape, 'data_offsets': [end, end + len(data)]}
         end += len(data)
     header = json.dumps(entries, separators=(',', ':')).encode()
     header += b' ' * (-len(header) % 8)
-    return b''.join([len(header).to_bytes(LENGTH_BYTES, 'little'), header, *(each.data for _, each in placed)])
+    return b''.join([len(header).to_bytes(LENGTH_BYTES, 'little'), header, *(each.data for _, each in ordered)])
 
 
 def _value_of(tensor: Tensor, fields: dict[str, Any]) -> Any:

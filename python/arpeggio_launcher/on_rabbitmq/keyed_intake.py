@@ -40,7 +40,7 @@ class KeyedIntake(RabbitIntake):
         super().__init__(pod, in_flight, orders, isolation, start_of_results)
         self._own_in_flight = in_flight
         done_seconds = math.ceil(pod.options.get('doneSeconds') or 10)
-        self._lined = LinedMessages(in_flight, self._in_flight, screening, done_seconds, self.note_place_free)
+        self._lined = LinedMessages(in_flight, self._in_flight, screening, done_seconds, self.on_permit_released)
         self._parking = Parking(self._in_flight, orders, pod, in_flight.incarnation)
         # A connection gets one when one of its queues has lines.
         self._taker: LineTaker | None = None
@@ -85,7 +85,7 @@ class KeyedIntake(RabbitIntake):
         if taker:
             taker.note_free_slot()
 
-    def note_place_free(self) -> None:
+    def on_permit_released(self) -> None:
         taker = self._taker
         if taker:
             taker.ask_soon()

@@ -71,8 +71,8 @@ class HeldMessages:
     def read(self, request: Request, answer: list[Any]) -> tuple[list[Taken], dict[str, Any]]:
         """Returns the messages, which this worker holds from now on, and the facts of the answer."""
         messages = []
-        for number, (place, text) in enumerate(zip(answer[1::2], answer[2::2]), request.first):
-            step, queue = divmod(place, len(request.queues))
+        for number, (list_index, text) in enumerate(zip(answer[1::2], answer[2::2]), request.first):
+            step, queue = divmod(list_index, len(request.queues))
             name = request.queues[queue]
             messages.append(Taken(f'{self._head}{name}:{number}', name, request.steps[step], text))
         self._in_flight.held.update(each.tag for each in messages)

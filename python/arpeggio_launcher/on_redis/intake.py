@@ -99,7 +99,7 @@ class RedisIntake(Intake):
         if taker:
             taker.note_ended()
 
-    def note_place_free(self) -> None:
+    def on_permit_released(self) -> None:
         taker = self.taker
         if taker:
             taker.note_ended()

@@ -55,7 +55,7 @@ class LostConnection:
             self._is_restoring = False
             self._held.give_up(tags)
 
-    def keep_place_in_line(
+    def keep_key_queue_position(
         self, restore: Callable[..., Any], channel: Channel, payload: dict[str, Any], *args: Any, **kwargs: Any
     ) -> Any:
         """Without a count of deaths, the lines take a redelivered message for one that its task has requeued.

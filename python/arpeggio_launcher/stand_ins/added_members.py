@@ -66,7 +66,7 @@ def _body_for(task: Task) -> Signature:
     """It goes to the queue of the task, because the app's default queue may have no workers."""
     request = task.request
     way = request.delivery_info or {}
-    place = {'exchange': way['exchange'], 'routing_key': way['routing_key']} if way.get('exchange') else {}
+    destination = {'exchange': way['exchange'], 'routing_key': way['routing_key']} if way.get('exchange') else {}
     body = task.app.tasks['celery.accumulate'].s(index=0)
     body.set(task_id=request.id, headers={**headers_of(request), GATHERS_HEADER: True})
-    return marked_as_replacement(task, body.set(**(place or {'queue': way.get('routing_key')})))
+    return marked_as_replacement(task, body.set(**(destination or {'queue': way.get('routing_key')})))

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from redis.client import Pipeline
 
 
-class EarlyPlaces:
+class EarlyAckPermits:
     def __init__(self, client: Redis, key: str) -> None:
         # The tags that belong into the set once their messages leave the books.
         self.running: set[str] = set()
