@@ -53,13 +53,13 @@ class Draft:
         self._effects = effects
         self._call = call
         self._input = (LaterResult(),) if has_input and not call.sig.immutable else ()
-        self._noted: list[tuple[str, tuple[Any, ...], Options, Options]] = []
+        self._captured: list[tuple[str, tuple[Any, ...], Options, Options]] = []
 
     def __deepcopy__(self, _memo: object) -> Draft:
         return self
 
-    def note(self, app: Celery, name: str, args: Any, kwargs: Any, options: Options) -> Any:
-        self._noted.append((name, tuple(args or ()), dict(kwargs or {}), options))
+    def capture(self, app: Celery, name: str, args: Any, kwargs: Any, options: Options) -> Any:
+        self._captured.append((name, tuple(args or ()), dict(kwargs or {}), options))
         return app.AsyncResult(options.get('task_id'))
 
     def complete(self, is_errback: bool, is_sent_at_once: bool) -> None:
@@ -75,9 +75,9 @@ class Draft:
                 self._effects.run(f'apply_async of {name}', apply, modules)
             else:
                 apply()
-            if len(self._noted) != 1 or self._noted[0][0] != name:
+            if len(self._captured) != 1 or self._captured[0][0] != name:
                 raise UnsupportedCanvas(f'apply_async of {name} does not send the task at once, or not only once')
-            _, args, call.kwargs, options = self._noted[0]
+            _, args, call.kwargs, options = self._captured[0]
             call.options = self._routed(task, args, options)
         except Exception as error:
             if is_sent_at_once or isinstance(error, UnsupportedCanvas):

@@ -60,10 +60,10 @@ def _wrap_celery() -> None:
     send_task, apply = Celery.send_task, Task.apply
 
     @functools.wraps(send_task)
-    def send_or_note(app: Celery, name: str, args: Any = None, kwargs: Any = None, *more: Any, **options: Any) -> Any:
+    def send_or_capture(app: Celery, name: str, args: Any = None, kwargs: Any = None, *more: Any, **options: Any) -> Any:
         draft = options.get('producer')
         if isinstance(draft, Draft):
-            return draft.note(app, name, args, kwargs, options)
+            return draft.capture(app, name, args, kwargs, options)
         if is_installed(app):
             args, options = with_marks(name, args, options)
         return send_task(app, name, args, kwargs, *more, **options)
@@ -75,7 +75,7 @@ def _wrap_celery() -> None:
             raise UnsupportedCanvas(f'apply_async of {task.name} runs the task in the calling process')
         return apply(task, *args, **options)
 
-    Celery.send_task, Task.apply = send_or_note, apply_unless_drafted
+    Celery.send_task, Task.apply = send_or_capture, apply_unless_drafted
 
 
 def _through_arpeggio(native: Callable[..., Any]) -> Callable[..., Any]:

@@ -62,7 +62,7 @@ class Recorder:
                 # Behind `autoretry_for`, so that it also holds for a stand-in.
                 inner = '_orig_run' if getattr(task.run, '__wrapped__', 0) == vars(task).get('_orig_run') else 'run'
                 undo.enter_context(replaced(task, inner, self._stubbed(name, getattr(task, inner))))
-                undo.enter_context(replaced(task, 'run', self._noting(task, task.run)))
+                undo.enter_context(replaced(task, 'run', self._recording(task, task.run)))
             yield
 
     def _stubbed(self, name: str, own: Callable[..., Any]) -> Callable[..., Any]:
@@ -75,9 +75,9 @@ class Recorder:
 
         return stubbed
 
-    def _noting(self, task: Task, run: Callable[..., Any]) -> Callable[..., Any]:
+    def _recording(self, task: Task, run: Callable[..., Any]) -> Callable[..., Any]:
         @functools.wraps(run)
-        def noting(*args: Any, **kwargs: Any) -> Any:
+        def recording(*args: Any, **kwargs: Any) -> Any:
             # What a task calls directly is a part of its own call.
             if not self._inside.acquire(blocking=False):
                 return run(*args, **kwargs)
@@ -86,7 +86,7 @@ class Recorder:
             finally:
                 self._inside.release()
 
-        return noting
+        return recording
 
     def _call(self, name: str, run: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
         from arpeggio_local import link

@@ -125,7 +125,7 @@ class Run:
         self._work({'run': self._number, 'does': does, **more})
         self._is_broken = False
         seen = self._engine.ask('look', run=self._number)
-        self._note(seen)
+        self._update_from(seen)
         for text in seen['warnings']:
             warnings.warn(text, stacklevel=3)
         if 'error' in seen:
@@ -151,7 +151,7 @@ class Run:
             finally:
                 runner.close()
 
-    def _note(self, seen: dict[str, Any]) -> None:
+    def _update_from(self, seen: dict[str, Any]) -> None:
         self.state, self.message, self._states = seen['state'], seen['message'], seen['states']
         self.result = loads(seen['result']) if 'result' in seen else None
         self.failures = [Failure(**each) for each in seen['failures']]

@@ -90,7 +90,7 @@ def _notices_of(app: Celery) -> dict[str, list[str]]:
     broker = 'amqp://' if 'amqp' in _scheme_of(conf.first('broker_url', 'BROKER_URL')) else 'redis://'
     urls = {'CELERY_BROKER_URL': broker + 'localhost', 'CELERY_RESULT_BACKEND': 'redis://localhost'}
     settings = AppSettings(pod, Servers(pod, urls), '')
-    settings.note_own_values(conf)
+    settings.record_own_values(conf)
     if pod.pool_type == 'solo':
         settings.differing.discard('broker_heartbeat')
     told = {*URL_SETTINGS, *BROKER_PARTS, *RESULTS_PARTS, *(f'{key}.global_keyprefix' for key in PREFIX_KEYS)}

@@ -71,8 +71,8 @@ class AppSettings:
 
     def _put(self, conf: Settings, replaced: dict[str, Any]) -> None:
         os.environ.update(self._servers.variables())  # dotenv may have replaced them.
-        self._note_other_prefixes(conf)
-        self.note_own_values(conf)
+        self._record_other_prefixes(conf)
+        self.record_own_values(conf)
         namespace = getattr(conf, 'prefix', None)  # In Django: 'CELERY_'
         merged = {key: {**(conf.get(key) or {}), **value} for key, value in self.merged.items()}
         transport = {'broker_transport': None} if 'broker_transport' in self.differing else {}
@@ -81,7 +81,7 @@ class AppSettings:
             if namespace:
                 conf[match_case(namespace + key, namespace)] = value  # Celery up to 5.6 needs both.
 
-    def note_own_values(self, conf: Settings) -> None:
+    def record_own_values(self, conf: Settings) -> None:
         self.differing |= replaced_in(conf, self.in_pool)
         if conf.broker_transport and not address_settings.fits_broker(conf.broker_transport, self._servers):
             self.differing.add('broker_transport')
@@ -95,7 +95,7 @@ class AppSettings:
             if any((conf.get(key) or {}).get(name) != value for name, value in entries.items())
         ]
 
-    def _note_other_prefixes(self, conf: Settings) -> None:
+    def _record_other_prefixes(self, conf: Settings) -> None:
         """Clients that use the app's own prefix would wait for ever."""
         for key, secret_key in PREFIX_KEYS.items():
             theirs = (conf.get(key) or {}).get('global_keyprefix') or ''

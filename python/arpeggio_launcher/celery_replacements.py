@@ -35,11 +35,11 @@ from .full_redis import refused_calls
 from .full_redis.time_limits import apply_with_gevent_limit
 from .large_values.arguments import restore_task_names
 from .large_values.results import LargeResults, mark_reference
-from .message_origin import note_origin
+from .message_origin import record_origin
 from .on_rabbitmq.existing_queues import ExistingQueues
 from .on_rabbitmq.keyed_intake import KeyedIntake
 from .on_rabbitmq.new_servers import make_exclusive
-from .on_rabbitmq.send_anew import note_sent_anew, return_or_send_anew
+from .on_rabbitmq.send_anew import mark_if_republished, return_or_send_anew
 from .on_redis.free_slots import FreeSlots
 from .on_redis.intake import RedisIntake
 from .on_redis.lost_connection import mark_as_unbegun
@@ -57,7 +57,7 @@ from .running_tasks import keep_running_jobs
 from .sentinel_failover import SentinelFailover
 from .step_replacements import replacements_for_steps
 from .unique.merged_calls import end_merged_calls, name_survivor
-from .unique.survivors import note_own_end
+from .unique.survivors import record_own_end
 from .worker_parts import WorkerParts
 
 
@@ -100,7 +100,7 @@ def _in_every_worker(parts: WorkerParts) -> Iterator[Replacement]:
 
 
 def _for_the_record_of_attempts(parts: WorkerParts) -> Iterator[Replacement]:
-    on_unknown = (parts.failed_messages.keep_unknown, parts.attempts.note_unknown)
+    on_unknown = (parts.failed_messages.keep_unknown, parts.attempts.record_unknown)
     yield wrap('celery.worker.consumer:Consumer.on_unknown_task', *on_unknown)
     yield wrap('celery.app.task:Task.replace', parts.record.open_parts.close_replaced)
     if hasattr(control, '_revoke'):
@@ -113,11 +113,11 @@ def _for_unique_tasks(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('celery.app.trace:TraceInfo.handle_failure', parts.survivors.report_raised)
     yield wrap('celery.app.trace:TraceInfo.handle_ignore', parts.survivors.report_ignored)
     yield wrap('celery.worker.consumer:Consumer.on_unknown_task', parts.survivors.report_unknown)
-    yield wrap('celery.app.task:Task.update_state', note_own_end)
+    yield wrap('celery.app.task:Task.update_state', record_own_end)
     yield wrap('celery.app.task:Task.replace', parts.survivors.follow_replacement)
     yield wrap('celery.backends.base:Backend.chord_error_from_stack', parts.survivors.report_failed_chord)
     yield wrap('celery.backends.base:Backend._get_result_meta', name_survivor)
-    yield wrap('celery.worker.request:Request.on_accepted', parts.survivors.watcher.note_start)
+    yield wrap('celery.worker.request:Request.on_accepted', parts.survivors.watcher.on_start)
     yield wrap('kombu.pidbox:Node.handle', parts.survivors.watcher.handle_command)
     end_merged = functools.partial(end_merged_calls, parts.survivors, parts.canvas_steps)
     yield wrap('celery.app.trace:build_tracer', end_merged)
@@ -150,7 +150,7 @@ def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
     if second:
         yield wrap('celery.app.base:Celery._get_backend', second.also_store_here)
         yield change('celery.app.base:Celery.backend', second.used_by_carriers)
-        yield wrap('celery.backends.base:Backend.chord_error_from_stack', second.note_failing_body)
+        yield wrap('celery.backends.base:Backend.chord_error_from_stack', second.track_failing_body)
         return
     prefix = prefix_that_celery_omits(parts.servers)
     if prefix:
@@ -159,7 +159,7 @@ def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
 
 
 def _for_unreadable_messages(parts: WorkerParts) -> Iterator[Replacement]:
-    yield wrap('kombu:Queue.consume', note_origin)
+    yield wrap('kombu:Queue.consume', record_origin)
     yield wrap('celery.worker.consumer:Consumer.create_task_handler', parts.screening.screen_messages)
     yield wrap('celery.worker.consumer:Consumer.on_decode_error', parts.screening.drop_undecoded)
 
@@ -216,7 +216,7 @@ def _for_a_full_redis(parts: WorkerParts) -> Iterator[Replacement]:
 def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('kombu.transport.pyamqp:Channel.queue_declare', ExistingQueues(parts.lease).declare_or_accept)
     yield wrap('kombu.transport.pyamqp:Message.reject', return_or_send_anew)
-    yield wrap('kombu.transport.pyamqp:Message.__init__', note_sent_anew)
+    yield wrap('kombu.transport.pyamqp:Message.__init__', mark_if_republished)
 
 
 def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
@@ -262,5 +262,5 @@ def _for_the_schedule(parts: WorkerParts) -> Iterator[Replacement]:
         yield wrap('celery.worker.strategy:task_scheduled', remember_if_kept)
     yield wrap('kombu.pidbox:Node.handle', RemoteControl(parts.schedule).include_schedule)
     if isinstance(parts.entries, EntriesOnRedis):
-        yield wrap('kombu.transport.redis:Transport._deliver', parts.entries.note_queue)
+        yield wrap('kombu.transport.redis:Transport._deliver', parts.entries.record_queue)
         yield rely_on('kombu.transport.redis:Channel._fanout_queues')

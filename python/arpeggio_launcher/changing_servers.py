@@ -54,7 +54,7 @@ class ChangingServers:
                 if is_refused and self._current[address] != tried:
                     continue
                 if is_refused or 'CERTIFICATE_VERIFY_FAILED' in str(error):
-                    self._locked_out.note_refusal()
+                    self._locked_out.record_refusal()
                 raise
         return connect(connection, *args, **kwargs)
 

@@ -30,7 +30,7 @@ class EarlyAckPermits:
         """These messages come from the lines of a queue. `held` has the tags of all messages that the worker holds."""
         self._lined = {*(self._lined & held), *tags}
 
-    def note_acknowledged(self, tag: str) -> None:
+    def mark_acknowledged(self, tag: str) -> None:
         """Before the acknowledgement of a task that has not ended."""
         if tag in self._lined:
             self._is_used = True

@@ -52,7 +52,7 @@ class HangGuard:
             self._shared[PULSE] = self._shared[PULSE] % 255 + 1
             time.sleep(1)
 
-    def note_request(self) -> None:
+    def on_request(self) -> None:
         self._requests_made += 1
         self._shared[HAS_TASK] = 1
 

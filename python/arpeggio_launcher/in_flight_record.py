@@ -25,7 +25,7 @@ from .pod import Pod
 from .pod_status import log
 from .redis_errors import REDIS_ERRORS
 from .servers import Servers
-from .suspects.causes import note_start
+from .suspects.causes import record_start
 
 MOST_REMEMBERED = 10_000
 FORGET = "redis.call('HDEL', KEYS[1], ARGV[1]) redis.call('ZREM', KEYS[2], ARGV[1])"
@@ -80,10 +80,10 @@ class InFlightRecord:
         """The JSON `[message, exchange, routing key]`, or no bytes."""
         return bytes(self.client.hget(self.messages_key, tag) or b'')
 
-    def note_begun(self, tag: str) -> None:
+    def mark_begun(self, tag: str) -> None:
         self.client.zadd(self.index_key, {tag: time.time()}, xx=True)
 
-    def note_waiting(self, tag: str) -> None:
+    def mark_waiting(self, tag: str) -> None:
         """A time in the far future says that the task has not begun, so it is no suspect of what happens now."""
         self.client.zadd(self.index_key, {tag: time.time() + 1e9}, xx=True)
 
@@ -139,7 +139,7 @@ def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
             (start,) = write_bounded(client, ('INCR', prefix + shared.STARTS_KEY + pod.uid))
             in_flight = InFlightRecord(client, prefix, pod, start, json.dumps(about))
             write_bounded(client, ('HSET', *in_flight.enlisting))
-            note_start(client, prefix, pod.uid, in_flight.start)
+            record_start(client, prefix, pod.uid, in_flight.start)
             return in_flight
         except REDIS_ERRORS as error:
             if str(error) != told:

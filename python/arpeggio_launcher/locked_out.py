@@ -29,7 +29,7 @@ class LockedOut:
     def __init__(self) -> None:
         self._times = mmap.mmap(-1, TIMES.size)  # The pool's processes share it.
 
-    def note_refusal(self) -> None:
+    def record_refusal(self) -> None:
         """Only the refusal of a task counts: other threads may fail while the tasks' open connections still work."""
         if get_current_worker_task() is None:
             return

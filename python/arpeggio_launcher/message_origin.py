@@ -10,7 +10,7 @@ from kombu.message import Message
 ORIGIN = 'arpeggio_queue'
 
 
-def note_origin(
+def record_origin(
     consume: Callable[..., Any], queue: Queue, consumer_tag: str = '', callback: Any = None, *args: Any, **kwargs: Any
 ) -> Any:
     def deliver(message: Any) -> Any:

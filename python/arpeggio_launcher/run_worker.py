@@ -103,14 +103,14 @@ def _connect_signals(parts: WorkerParts) -> None:
     signals.worker_init.connect(functools.partial(_find_concerns, parts), weak=False)
     signals.worker_init.connect(functools.partial(_prepare_worker, parts), weak=False)
     signals.worker_init.connect(parts.lease.loading.watch, weak=False)
-    signals.worker_init.connect(parts.full_redis.note_consumer_thread, weak=False)
+    signals.worker_init.connect(parts.full_redis.record_consumer_thread, weak=False)
     signals.celeryd_after_setup.connect(parts.requests.give_to_all_tasks, weak=False)
     if isinstance(parts.intake, RedisIntake):
         signals.celeryd_init.connect(functools.partial(_follow_connections, parts.intake), weak=False)
     if parts.servers.is_rabbitmq:
         signals.worker_init.connect(warn_of_expiring_tasks, weak=False)
     signals.worker_ready.connect(functools.partial(_go_online, parts), weak=False)
-    signals.before_task_publish.connect(parts.record.open_parts.note_sent, weak=False)
+    signals.before_task_publish.connect(parts.record.open_parts.mark_sent, weak=False)
     signals.before_task_publish.connect(drop_headers, weak=False)
     signals.heartbeat_sent.connect(parts.lease.renew, weak=False)
 

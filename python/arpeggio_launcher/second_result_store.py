@@ -58,7 +58,7 @@ class SecondResultStore:
 
         return backend.getter(backend_of)
 
-    def note_failing_body(
+    def track_failing_body(
         self, fail: Callable[..., Any], backend: Backend, callback: Any, *args: Any, **kwargs: Any
     ) -> Any:
         """Celery stores a ChordError without a request, so nothing else says that a given id is that of a step."""

@@ -66,7 +66,7 @@ def enter_process(start: int, app_name: str) -> None:
     share_devices(pod)
     signals.import_modules.connect(functools.partial(_find_apps, parts, app_name, apps), weak=False)
     signals.worker_process_init.connect(functools.partial(_prepare_tasks, parts, apps), weak=False)
-    signals.before_task_publish.connect(parts.record.open_parts.note_sent, weak=False)
+    signals.before_task_publish.connect(parts.record.open_parts.mark_sent, weak=False)
     signals.before_task_publish.connect(drop_headers, weak=False)
 
 

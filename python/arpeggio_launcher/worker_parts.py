@@ -81,7 +81,7 @@ class WorkerParts:
             self.survivors,
             self.canvas_steps,
         )
-        self.requests = RequestHook(conclusion, guard.note_request)
+        self.requests = RequestHook(conclusion, guard.on_request)
         self.withdrawals = Withdrawals(in_flight, orders)
         self.admission = Admission(
             pod.slots, in_flight, self.withdrawals, self.intake, isolation, self.requests, self.attempts, self.survivors

@@ -29,14 +29,14 @@ class LocalRecord:
         _tell(attempt)
 
     def ended(self, attempt: Attempt, state: str, **details: object) -> None:
-        attempt.note = {**attempt.note, 'attempt': state, **details}
+        attempt.event = {**attempt.event, 'attempt': state, **details}
         _tell(attempt)
 
 
 def _tell(attempt: Attempt) -> None:
     step_id = attempt.step_to_tell()
     if step_id:
-        text = json.dumps(attempt.note, separators=(',', ':'), default=str)
+        text = json.dumps(attempt.event, separators=(',', ':'), default=str)
         link.ask('note', id=record_id_of(step_id), text=text, order=attempt.order())
 
 
@@ -93,5 +93,5 @@ class LocalLargeResults(LargeResults):
     def _count_joined(self, backend: Any, run: str, key: str, member: str, size: int) -> int:
         return int(link.ask('countJoined', run=run, key=key, member=member, bytes=size))
 
-    def _note_run(self, backend: Any, run: str) -> None:
+    def _register_run(self, backend: Any, run: str) -> None:
         pass

@@ -181,15 +181,15 @@ class Runner:
 def _tell_end(job: dict[str, Any], request: Request, traceback: str | None = None) -> None:
     end_lines()
     attempt = getattr(request, 'arpeggio_attempt', None)
-    note = attempt.note if attempt else {'attempt': 'Returned'}
+    event = attempt.event if attempt else {'attempt': 'Returned'}
     link.ask(
         'end',
         tag=job['tag'],
         id=request.id,
         task=_shown_name(request),
         isOfWorkflow=is_of_workflow(request.id, request.request_dict),
-        state=note['attempt'],
-        error=note.get('error'),
+        state=event['attempt'],
+        error=event.get('error'),
         traceback=traceback or getattr(request, 'arpeggio_traceback', None),
         requeue=request.arpeggio_requeue,
     )

@@ -16,14 +16,14 @@ def test_an_end_stands_in_one_batch_and_in_no_later_roll_call():
     batches, ended, running = Batches(Pod({})), attempt('a', 'Returned'), attempt('b')
     [first] = batches.make([ended], [ended, running], LATER_MS)
     [second] = batches.make([ended], [], LATER_MS)
-    assert (first['notes'], first['running'], second['notes']) == ([ended.note], [running.note], [])
+    assert (first['notes'], first['running'], second['notes']) == ([ended.event], [running.event], [])
     assert (first['serial'], second['serial']) == (1, 2)
 
 
 def test_an_idle_worker_writes_only_to_tell_a_loss():
     batches = Batches(Pod({}))
     assert batches.make([], [], LATER_MS) == []
-    batches.note_loss(5)
+    batches.record_loss(5)
     [batch] = batches.make([], [], LATER_MS)
     assert (batch['lostSinceMs'], batch['running']) == (5, [])
     assert batches.make([], [], 2 * LATER_MS) == []

@@ -62,6 +62,6 @@ def test_the_main_process_reports_once_and_only_what_is_final(options, ending, s
 def test_a_call_is_watched_only_while_it_lasts(state, watched):
     watcher = survivors_with(lambda args: '{"status": "Away"}').watcher
     request = Mock(task=task_with(), request_dict=HEADERS, arpeggio_has_ended=False)
-    watcher.note_start(lambda _: None, request)
-    watcher.note_end(request, Ending(state))
+    watcher.on_start(lambda _: None, request)
+    watcher.on_end(request, Ending(state))
     assert len(watcher._watches) == watched

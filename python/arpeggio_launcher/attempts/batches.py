@@ -25,48 +25,48 @@ class Batches:
             'startedAtMs': started_at_ms,
         }
         self._serial = 0
-        self._roll_call_at_ms = started_at_ms
+        self._snapshot_at_ms = started_at_ms
         self._lost_since_ms: int | None = None
         # The tracebacks since the last roll call, by task and type of error.
         self._tracebacks: Counter[tuple[str, str]] = Counter()
 
     def make(self, changed: list[Attempt], running: Iterable[Attempt], at_ms: int) -> list[dict[str, Any]]:
         """`running` was copied at `at_ms`, before `changed` was taken. So no attempt is missing from both."""
-        is_roll_call = abs(at_ms - self._roll_call_at_ms) >= shared.ROLL_CALL_MS
-        if is_roll_call:
+        is_snapshot = abs(at_ms - self._snapshot_at_ms) >= shared.ROLL_CALL_MS
+        if is_snapshot:
             self._tracebacks.clear()
         most = shared.MOST_NOTES_IN_BATCH
         batches = [self._batch_of(changed[at : at + most], at_ms) for at in range(0, len(changed), most)]
-        roll = [attempt.note for attempt in running if not attempt.is_end_written] if is_roll_call else []
-        if is_roll_call and (batches or roll or self._lost_since_ms):
-            self._roll_call_at_ms = at_ms
+        snapshot = [attempt.event for attempt in running if not attempt.is_end_written] if is_snapshot else []
+        if is_snapshot and (batches or snapshot or self._lost_since_ms):
+            self._snapshot_at_ms = at_ms
             batches = batches or [self._batch_of([], at_ms)]
-            if len(roll) <= shared.MOST_IN_ROLL_CALL:
-                batches[-1]['running'] = roll
+            if len(snapshot) <= shared.MOST_IN_ROLL_CALL:
+                batches[-1]['running'] = snapshot
         if batches and self._lost_since_ms:
             batches[0]['lostSinceMs'], self._lost_since_ms = self._lost_since_ms, None
         return batches
 
-    def note_loss(self, since_ms: int) -> None:
+    def record_loss(self, since_ms: int) -> None:
         """The next batch says that notes are missing since this time."""
         self._lost_since_ms = min(self._lost_since_ms or since_ms, since_ms)
 
     def _batch_of(self, attempts: list[Attempt], at_ms: int) -> dict[str, Any]:
-        notes, tracebacks = [], {}
+        events, tracebacks = [], {}
         for attempt in attempts:
             # An attempt that ended while the last batch was made is among the changed ones again.
             if attempt.is_end_written:
                 continue
-            note = attempt.note
-            notes.append(note)
-            attempt.is_end_written = note['attempt'] != 'Begun'
-            if attempt.traceback and 'error' in note and self._has_room_for_traceback(note):
-                tracebacks[str(note['id'])] = attempt.traceback
+            event = attempt.event
+            events.append(event)
+            attempt.is_end_written = event['attempt'] != 'Begun'
+            if attempt.traceback and 'error' in event and self._has_room_for_traceback(event):
+                tracebacks[str(event['id'])] = attempt.traceback
         self._serial += 1
-        return {'atMs': at_ms, **self._writer, 'serial': self._serial, 'tracebacks': tracebacks, 'notes': notes}
+        return {'atMs': at_ms, **self._writer, 'serial': self._serial, 'tracebacks': tracebacks, 'notes': events}
 
-    def _has_room_for_traceback(self, note: dict[str, Any]) -> bool:
-        kind = (note['task'], str(note['error']).partition('(')[0])
+    def _has_room_for_traceback(self, event: dict[str, Any]) -> bool:
+        kind = (event['task'], str(event['error']).partition('(')[0])
         is_full = sum(self._tracebacks.values()) >= shared.MOST_TRACEBACKS
         if is_full or self._tracebacks[kind] >= shared.MOST_TRACEBACKS_OF_KIND:
             return False

@@ -29,17 +29,17 @@ class AttemptObserver:
         self._intake = intake
         self._node_name = node_name
 
-    def note_start(self, request: Request) -> None:
+    def on_start(self, request: Request) -> None:
         self._record.began(self._attempt_of(request))
 
-    def note_end(self, request: Request, ending: Ending) -> None:
+    def on_end(self, request: Request, ending: Ending) -> None:
         attempt = self._attempt_of(request)
         attempt.traceback = ending.traceback
         # Celery does not always hand an error on to the end of a chain. A chord reports it once all members have ended.
         breaks_replacement = ending.state == 'Raised' and attempt.replaced_step is not None and not request.chord
         self._record.ended(attempt, 'Broken' if breaks_replacement else ending.state, **ending.details)
 
-    def note_unknown(
+    def record_unknown(
         self, on_unknown: Callable[..., Any], consumer: Consumer, body: Any, message: Message, error: Exception
     ) -> Any:
         """A step needs no note of its own, because Celery stores this failure."""
@@ -47,10 +47,10 @@ class AttemptObserver:
             return on_unknown(consumer, body, message, error)
         finally:
             task = unknown_task_in(message)
-            note = self._first_note(task.id, task.name, origin_of(message), task.fields)
-            self._record.ended(Attempt(note, None, None), 'Raised', error=task.error[:MOST_ERROR_CHARACTERS])
+            event = self._first_event(task.id, task.name, origin_of(message), task.fields)
+            self._record.ended(Attempt(event, None, None), 'Raised', error=task.error[:MOST_ERROR_CHARACTERS])
 
-    def _first_note(self, task_id: str, task: str, queue: str, fields: dict[str, Any]) -> dict[str, Any]:
+    def _first_event(self, task_id: str, task: str, queue: str, fields: dict[str, Any]) -> dict[str, Any]:
         return {
             'attempt': 'Begun',
             'id': task_id,
@@ -63,14 +63,14 @@ class AttemptObserver:
 
     def _attempt_of(self, request: Request) -> Attempt:
         if not hasattr(request, 'arpeggio_attempt'):
-            note = self._first_note(request.id, request.name, self._intake.queue_of(request), request.request_dict)
+            event = self._first_event(request.id, request.name, self._intake.queue_of(request), request.request_dict)
             if request.eta:
-                note['dueAtMs'] = int(request.eta.timestamp() * 1000)
+                event['dueAtMs'] = int(request.eta.timestamp() * 1000)
             survivor = survivor_of(request.request_dict)
             if survivor:
-                note['mergedInto'] = survivor
+                event['mergedInto'] = survivor
             request.arpeggio_attempt = Attempt(
-                note, step_id_of(request.id, request.request_dict), replaced_step_of(request)
+                event, step_id_of(request.id, request.request_dict), replaced_step_of(request)
             )
         attempt: Attempt = request.arpeggio_attempt
         return attempt

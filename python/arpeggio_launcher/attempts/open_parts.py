@@ -29,7 +29,7 @@ class OpenParts:
         self._client = client
         self._prefix = results_prefix + shared.OPEN_PARTS_KEY
 
-    def note_sent(self, headers: dict[str, Any], exchange: object, routing_key: str | None, **_: object) -> None:
+    def mark_sent(self, headers: dict[str, Any], exchange: object, routing_key: str | None, **_: object) -> None:
         """Hears Celery's signal `before_task_publish`, in the process of the task that sends."""
         step_id = headers.get(shared.REPLACES_HEADER)
         if not (is_step_id(step_id) and headers.get('id')):
@@ -52,10 +52,10 @@ class OpenParts:
     def write(self, parts: Iterable[tuple[str, dict[str, Any]]]) -> None:
         """Takes the id of the step and the latest note, for parts that have ended or have run for long."""
         with self._client.pipeline(transaction=False) as pipe:
-            for step_id, note in parts:
-                key, ran = self._prefix + step_id, note['id'] + shared.PART_RAN_SUFFIX
-                if note['attempt'] == 'Begun':
+            for step_id, event in parts:
+                key, ran = self._prefix + step_id, event['id'] + shared.PART_RAN_SUFFIX
+                if event['attempt'] == 'Begun':
                     pipe.hset(key, ran, int(time.time() * 1000)).pexpire(key, KEPT_MS)
                 else:
-                    pipe.hdel(key, ran, *([] if note['attempt'] in GOES_ON else [note['id']]))
+                    pipe.hdel(key, ran, *([] if event['attempt'] in GOES_ON else [event['id']]))
             pipe.execute()

@@ -27,35 +27,35 @@ class Attempt:
     is_end_written = False
     traceback: str | None = None
 
-    def __init__(self, note: dict[str, Any], step: str | None, replaced_step: str | None) -> None:
-        self.note = note
+    def __init__(self, event: dict[str, Any], step: str | None, replaced_step: str | None) -> None:
+        self.event = event
         self.step = step
         self.replaced_step = replaced_step
         works_for = replaced_step or step
-        if works_for and works_for != note['id']:
-            note['stepId'] = works_for
+        if works_for and works_for != event['id']:
+            event['stepId'] = works_for
         # When the operator was last told that it runs.
         self.told_at: float | None = None
 
     def step_to_tell(self) -> str | None:
         """The step of a Workflow for which the present note is news that no result brings."""
-        state = self.note['attempt']
+        state = self.event['attempt']
         is_decisive = shared.NOTE_KEPT_MS[state] > BRIEF_MS
         if self.replaced_step:
             # The step stays Replaced until a part of its replacement ends in a way after which no result can come.
             is_inner_without_result = state == 'Unstored' and self.step != self.replaced_step
             return self.replaced_step if is_decisive and state != 'Replaced' and not is_inner_without_result else None
-        is_news = is_decisive or state == 'Retrying' or self.told_at is not None
-        return self.step if is_news else None
+        must_report = is_decisive or state == 'Retrying' or self.told_at is not None
+        return self.step if must_report else None
 
     def order(self) -> int:
         """Of two notes about a step, the higher counts. A replacement comes last, whatever the clocks of nodes say."""
-        return LATEST_MS if self.replaced_step else int(self.note['beganAtMs'])
+        return LATEST_MS if self.replaced_step else int(self.event['beganAtMs'])
 
     def is_due(self, now: float) -> bool:
         """Whether the operator should hear, or hear again, that this attempt runs."""
         if self.told_at is None:
-            return bool(now * 1000 - self.note['beganAtMs'] >= shared.TELL_BEGUN_AFTER_MS)
+            return bool(now * 1000 - self.event['beganAtMs'] >= shared.TELL_BEGUN_AFTER_MS)
         return abs(now - self.told_at) * 1000 >= shared.REPEAT_BEGUN_MS
 
 
@@ -64,7 +64,7 @@ class Record:
 
     def __init__(self, client: Redis, results_prefix: str, pod: Pod) -> None:
         self._batches = Batches(pod)
-        self._write_notes = client.register_script(shared.WRITE_NOTES_LUA)
+        self._write_events = client.register_script(shared.WRITE_NOTES_LUA)
         self.open_parts = OpenParts(client, results_prefix)
         self._keys = [results_prefix + shared.RECORD_KEY, results_prefix + shared.RECORD_BYTES_KEY]
         self._start_of_results = start_of_results(results_prefix)
@@ -80,7 +80,7 @@ class Record:
         self._changed.append(attempt)
 
     def ended(self, attempt: Attempt, state: str, **details: object) -> None:
-        attempt.note = {**attempt.note, 'attempt': state, 'endedAtMs': int(time.time() * 1000), **details}
+        attempt.event = {**attempt.event, 'attempt': state, 'endedAtMs': int(time.time() * 1000), **details}
         # In this order, a roll call finds the attempt in one of the two.
         self._changed.append(attempt)
         self._running.discard(attempt)
@@ -98,19 +98,19 @@ class Record:
         with self._writing:
             at_ms, running = int(time.time() * 1000), self._running.copy()
             if len(self._changed) == shared.MOST_WAITING_NOTES:  # The deque has dropped the oldest.
-                self._batches.note_loss(self._changed[0].note['beganAtMs'])
+                self._batches.record_loss(self._changed[0].event['beganAtMs'])
             ended, changed = _take_all(self._for_steps), _take_all(self._changed)
             batches = self._batches.make(changed, running, at_ms)
             try:
                 due = list(self._due_now())
                 self._send([*due, *ended], batches)
-                parts = [*due, *(each for each in changed if each.note['attempt'] != 'Begun')]
-                self.open_parts.write((each.replaced_step, each.note) for each in parts if each.replaced_step)
+                parts = [*due, *(each for each in changed if each.event['attempt'] != 'Begun')]
+                self.open_parts.write((each.replaced_step, each.event) for each in parts if each.replaced_step)
             except REDIS_ERRORS as error:
                 # The operator needs the ends of its steps. Of the rest, the record then has a gap.
                 self._for_steps.extend(ended)
                 if batches:
-                    self._batches.note_loss(batches[0].get('lostSinceMs', at_ms - shared.NOTE_BATCH_MS))
+                    self._batches.record_loss(batches[0].get('lostSinceMs', at_ms - shared.NOTE_BATCH_MS))
                 if not self._has_warned:
                     log(f'the record of attempts has a gap: {error}')
                 self._has_warned = True
@@ -128,12 +128,12 @@ class Record:
             batch = batches[at // most] if at < len(batches) * most else None
             keys, args = list(self._keys), [_text_of(batch) if batch else '']
             for attempt in for_steps[at : at + most]:
-                step_id, note = attempt.step_to_tell(), attempt.note
+                step_id, event = attempt.step_to_tell(), attempt.event
                 if step_id:
                     keys.append(self._start_of_results + record_id_of(step_id))
-                    args += [_text_of(note), str(attempt.order()), str(shared.NOTE_KEPT_MS[note['attempt']])]
+                    args += [_text_of(event), str(attempt.order()), str(shared.NOTE_KEPT_MS[event['attempt']])]
             if batch or len(args) > 1:
-                self._write_notes(keys=keys, args=args)
+                self._write_events(keys=keys, args=args)
 
 
 def _take_all(waiting: deque[Attempt]) -> list[Attempt]:

@@ -88,14 +88,14 @@ class Courier:
         channel, pushes = self._channel(), []
         broadcast = channel._put_fanout
 
-        def note_push(queue: str, message: dict[str, Any], **_: object) -> None:
+        def capture_push(queue: str, message: dict[str, Any], **_: object) -> None:
             name = channel._q_for_pri(queue, channel._get_message_priority(message, reverse=False))
             pushes.append((self._servers.broker_prefix + name, dumps(message)))
 
-        def note_broadcast(*args: Any, **kwargs: Any) -> None:
+        def capture_broadcast(*args: Any, **kwargs: Any) -> None:
             self._afterwards.append(functools.partial(broadcast, *args, **kwargs))
 
-        channel._put, channel._put_fanout = note_push, note_broadcast
+        channel._put, channel._put_fanout = capture_push, capture_broadcast
         try:
             for message in messages:
                 message.publish_on(channel)

@@ -51,11 +51,11 @@ class GuardedScheduler:
                 self._order_anew()
             if time.monotonic() >= self._tick_at:
                 self._tick(tick)
-                self._note_saved_one_offs()
+                self._record_saved_one_offs()
             self._sender.empty_outbox()
         except (Superseded, *REDIS_ERRORS) as error:
             if not isinstance(error, Superseded):
-                self._sender.note_redis_error(error)
+                self._sender.on_redis_error(error)
             self._sender.forget()
             return TURN_SECONDS
         return max(0, min(self._tick_at - time.monotonic(), TURN_SECONDS))
@@ -108,19 +108,19 @@ class GuardedScheduler:
         self._tick_at = time.monotonic() + seconds
         if seconds <= 0:
             return
-        self._note_passed_deadlines()
+        self._record_passed_deadlines()
         if self._has_unsaved_runs:  # Django's admin shows them, and they stand in for cursors that Redis loses.
             self._has_unsaved_runs = False
             self._scheduler.sync()
 
-    def _note_saved_one_offs(self) -> None:
+    def _record_saved_one_offs(self) -> None:
         """From then on the row counts: the app may set it back, or enable it before the scheduler reads it again."""
         for name, saved_at in self._one_offs.take().items():
             cursor = self._sender.cursors.get(name)
             self._sender.move(name, cursor._replace(saved_at=saved_at) if cursor and saved_at else None)
 
     def _adopt(self, entry: ScheduleEntry) -> None:
-        self._note_saved_one_offs()
+        self._record_saved_one_offs()
         if is_switched_off(entry):
             return
         cursor = after_sighting(self._sender.cursors.get(entry.name), entry, now())
@@ -140,7 +140,7 @@ class GuardedScheduler:
             self._sender.move(entry.name, as_failed(cursor, f'{type(self._failure).__name__}: {self._failure}'))
         self._has_unsaved_runs = True
 
-    def _note_passed_deadlines(self) -> None:
+    def _record_passed_deadlines(self) -> None:
         if self._scheduler.app.conf.get('beat_cron_starting_deadline') is None:
             return
         moment = now()

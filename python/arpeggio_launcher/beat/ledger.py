@@ -98,7 +98,7 @@ class Ledger:
         texts = [text for _, text in parcel.pushes]
         self._call('move', [name, before, after, parcel.outbox, *texts], [key for key, _ in parcel.pushes])
 
-    def note_sent(self, name: str, text: str) -> None:
+    def mark_sent(self, name: str, text: str) -> None:
         self._call('sent', [name, text])
 
     def reconnect(self) -> None:

@@ -38,14 +38,14 @@ class SavedOneOffs:
         if 'django_celery_beat' in sys.modules:
             from django.db.models.signals import post_save
 
-            post_save.connect(self._note)
+            post_save.connect(self._on_row_saved)
 
     def take(self) -> dict[str, int | None]:
         """By name, the date of each row that was saved since the last call. None for one that was switched off."""
         saved, self._saved = self._saved, {}
         return saved
 
-    def _note(self, instance: Any, **_: object) -> None:
+    def _on_row_saved(self, instance: Any, **_: object) -> None:
         if not getattr(instance, 'one_off', False) or not hasattr(instance, 'total_run_count'):
             return
         if not instance.enabled:

@@ -113,11 +113,11 @@ class Sender:
                 cursor = self.cursors.get(name)
                 if cursor:
                     self._give_up(name, cursor._replace(sent=cursor.sent - 1), error)
-            self._ledger.note_sent(name, run.text)
+            self._ledger.mark_sent(name, run.text)
             self._outbox.pop(name, None)
         self._trouble = trouble
 
-    def note_redis_error(self, error: Exception) -> None:
+    def on_redis_error(self, error: Exception) -> None:
         self._ledger.reconnect()
         self._told(f'Redis does not take the state of the schedule: {error}')
 

@@ -47,7 +47,7 @@ class Conclusion:
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
         if self.early and request.time_start and not request.arpeggio_has_ended:
-            self.early.note_acknowledged(self.intake.tag_of(request))
+            self.early.mark_acknowledged(self.intake.tag_of(request))
         self.intake.expect_settlement(request, returns)
 
     def begin(self, request: Request, ending: Ending) -> None:
@@ -74,9 +74,9 @@ class Conclusion:
             unsettled_requests.discard(request)
             self.free_slot(request)
             self._release_permit(request)
-            self.attempts.note_end(request, ending)
+            self.attempts.on_end(request, ending)
             if self.logs:
-                self.logs.note_end(request, ending)
+                self.logs.on_end(request, ending)
 
     def free_slot(self, request: Request) -> None:
         # Celery removes a request by its id, which a retry may have by now.

@@ -71,7 +71,7 @@ def ending_by(info: ExceptionInfo, was_traced: bool) -> Ending:
     if isinstance(error, Terminated):
         return Ending('Stopped', {'error': 'terminated'})
     try:
-        state, details = _note_of(error, time.time())
+        state, details = _event_fields_of(error, time.time())
     except Exception as trouble:  # An application can put anything into its exceptions.
         log(f'the end of a task could not be described: {trouble!r}')
         state, details = 'Raised', {'error': type(error).__name__}
@@ -92,7 +92,7 @@ def replacement_in(ignore: Ignore) -> str | None:
     return mark[len(REPLACED_BY) :] if mark.startswith(REPLACED_BY) else None
 
 
-def _note_of(error: BaseException, now: float) -> tuple[str, dict[str, Any]]:
+def _event_fields_of(error: BaseException, now: float) -> tuple[str, dict[str, Any]]:
     if isinstance(error, Ignore):
         name = replacement_in(error)
         return ('Ignored', {}) if name is None else ('Replaced', {'replacedBy': name})

@@ -14,9 +14,9 @@ from .watched_request import WatchedRequest
 
 
 class RequestHook:
-    def __init__(self, conclusion: Conclusion, note_request: Callable[[], None]) -> None:
+    def __init__(self, conclusion: Conclusion, on_request: Callable[[], None]) -> None:
         self._conclusion = conclusion
-        self._note_request = note_request
+        self._on_request = on_request
 
     def give_to_all_tasks(self, instance: WorkController, **_: object) -> None:
         """The two classes are for tasks that the application registers later."""
@@ -37,7 +37,7 @@ class RequestHook:
 
     def _hooked(self, own: type[Request]) -> type[Request]:
         def make(request: Request, *args: Any, **kwargs: Any) -> None:
-            self._note_request()
+            self._on_request()
             own.__init__(request, *args, **kwargs)
             self.watch(request)
 

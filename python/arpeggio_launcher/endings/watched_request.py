@@ -38,7 +38,7 @@ class WatchedRequest(Request):
     def on_accepted(self, *args: Any, **kwargs: Any) -> None:
         conclusion = self.arpeggio_conclusion
         if not self.arpeggio_has_ended:
-            conclusion.attempts.note_start(self)
+            conclusion.attempts.on_start(self)
             self.arpeggio_kills_before = conclusion.kills.so_far()
         try:
             super().on_accepted(*args, **kwargs)

@@ -31,7 +31,7 @@ class EntriesOnRedis:
         self._prefix = prefix
         self._delivering = ''
 
-    def note_queue(self, deliver: Callable[..., None], transport: Transport, message: object, queue: str) -> None:
+    def record_queue(self, deliver: Callable[..., None], transport: Transport, message: object, queue: str) -> None:
         """The message itself names only its exchange and its routing key."""
         self._delivering = queue
         deliver(transport, message, queue)

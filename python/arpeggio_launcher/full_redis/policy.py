@@ -67,7 +67,7 @@ class FullRedis:
         self._consumer: tuple[int, int] | None = None
         handle_refusals(in_flight.client.connection_pool, self._write_in_flight_record)
 
-    def note_consumer_thread(self, **_: object) -> None:
+    def record_consumer_thread(self, **_: object) -> None:
         self._consumer = os.getpid(), threading.get_ident()
 
     def find_handler(self, call: RefusedCall) -> Handler | None:

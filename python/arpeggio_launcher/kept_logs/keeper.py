@@ -60,7 +60,7 @@ class LogKeeper:
         if slots:
             self.capture.listen(slots)
 
-    def note_end(self, request: Request, ending: Ending) -> None:
+    def on_end(self, request: Request, ending: Ending) -> None:
         keeps_all = self._pod.keep_logs == 'All'
         if not self._slots or (ending.state in ('Returned', 'Unstored') and not keeps_all):
             return

@@ -62,7 +62,7 @@ class LargeResults:
         self._runs_key = results_prefix + shared.VALUE_RUNS_KEY
         self._trouble_key = results_prefix + shared.VOLUME_TROUBLE_KEY
         self._has_reported = False
-        signals.task_prerun.connect(note_time_limit, weak=False)
+        signals.task_prerun.connect(record_time_limit, weak=False)
 
     def store_by_reference(
         self,
@@ -131,19 +131,19 @@ class LargeResults:
         name = f'{run}/{hashlib.sha256(content).hexdigest()}'
 
         def put() -> None:
-            self._note_run(backend, run)  # So the operator finds the value, and deletes it in the end.
+            self._register_run(backend, run)  # So the operator finds the value, and deletes it in the end.
             try:
                 self._store.put(name, content)
             except STORE_ERRORS as error:
                 self._report(backend, str(error))
                 raise
             self._report(backend, None)
-            self._note_run(backend, run)  # The operator may have looked for it too early.
+            self._register_run(backend, run)  # The operator may have looked for it too early.
 
         with_retries(pauses_seconds, put)
         return name
 
-    def _note_run(self, backend: RedisBackend, run: str) -> None:
+    def _register_run(self, backend: RedisBackend, run: str) -> None:
         backend.client.sadd(self._runs_key, run)
 
     def _report(self, backend: RedisBackend, trouble: str | None) -> None:
@@ -169,7 +169,7 @@ def _encoded_in_binary(result: object) -> tuple[bytes, bool]:
         raise EncodeError(error) from None  # As Celery does with a result that JSON cannot hold.
 
 
-def note_time_limit(task: Task, **_: object) -> None:
+def record_time_limit(task: Task, **_: object) -> None:
     hard, soft = task.request.timelimit or (None, None)
     limits = [limit for limit in (hard or task.time_limit, soft or task.soft_time_limit) if limit]
     if limits:

@@ -54,12 +54,12 @@ class ExistingQueues:
             refuse_while(self._lease.pod, 'QueueIsStream', lambda: _trouble_with(queue, attempt, arguments))
             answer = attempt(arguments)
         if not isinstance(answer, Difference):
-            self._note(queue, None)
+            self._record_difference(queue, None)
             return answer
-        self._note(queue, f'{queue} ({answer.name} is {answer.ours} in the app and {answer.theirs} in RabbitMQ)')
+        self._record_difference(queue, f'{queue} ({answer.name} is {answer.ours} in the app and {answer.theirs} in RabbitMQ)')
         return declare(channel, queue=queue, passive=True, nowait=options.get('nowait', False))
 
-    def _note(self, queue: str, difference: str | None) -> None:
+    def _record_difference(self, queue: str, difference: str | None) -> None:
         if difference == self._differences.get(queue):
             return
         if difference:

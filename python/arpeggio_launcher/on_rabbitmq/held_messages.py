@@ -83,7 +83,7 @@ class HeldMessages:
         message.record_tag = tag + RELEASED
         with contextlib.suppress(Exception):  # The connection broke while the task ran, so RabbitMQ has sent a copy.
             Message.ack(message)  # The method of the base class, which is not replaced.
-            self._note_acknowledged(tag)
+            self._record_acknowledged(tag)
 
     def acknowledge(self, ack: Callable[..., None], message: Message, multiple: bool = False) -> None:
         self._settle(message, lambda: ack(message, multiple), returns=False)
@@ -123,12 +123,12 @@ class HeldMessages:
         try:
             tell_rabbitmq()
             if not returns:
-                self._note_acknowledged(message.record_tag)
+                self._record_acknowledged(message.record_tag)
         except Exception:  # The connection broke while the task ran, so RabbitMQ sends the message again.
             done_seconds = LOST_ACK_SECONDS
         return self.remove(message, 0 if returns else done_seconds)
 
-    def _note_acknowledged(self, tag: str) -> None:
+    def _record_acknowledged(self, tag: str) -> None:
         self._acknowledged.append((time.monotonic(), tag, self._in_flight.call_under(tag)))
 
 

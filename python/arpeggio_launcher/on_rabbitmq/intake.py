@@ -183,7 +183,7 @@ class RabbitIntake(Intake):
             with contextlib.suppress(*REDIS_ERRORS):
                 self._orders.take_rules(self._in_flight.read_rules())
         elif verdict is Verdict.SHUT:
-            self._limits.note_shut(queue, again_ms)
+            self._limits.mark_shut(queue, again_ms)
             self._leave_shut_queue(request, queue)
         elif verdict in (Verdict.COPY, Verdict.ENDED):
             state.task_ready(request)

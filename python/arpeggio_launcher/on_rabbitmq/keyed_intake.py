@@ -83,7 +83,7 @@ class KeyedIntake(RabbitIntake):
             return
         super().expect_settlement(request, returns)
         if taker:
-            taker.note_free_slot()
+            taker.on_free_slot()
 
     def on_permit_released(self) -> None:
         taker = self._taker

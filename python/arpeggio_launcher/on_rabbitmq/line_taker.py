@@ -70,7 +70,7 @@ class LineTaker:
         self._due_at = 0
         self._alarm.ring()
 
-    def note_free_slot(self) -> None:
+    def on_free_slot(self) -> None:
         """For any thread."""
         if time.monotonic() >= self._due_at:
             self._alarm.ring()

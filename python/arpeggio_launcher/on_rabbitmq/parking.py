@@ -182,7 +182,7 @@ class Parking:
                 log(f'messages of {queue} cannot be parked in the Redis of the results now: {error}')
             self._news = {name: news.get(name, []) + self._news.get(name, []) for name in {*news, *self._news}}
             for each in messages:
-                self._note_unanswered(each['call'])
+                self._mark_unanswered(each['call'])
             raise
         self._troubles.pop(queue, None)
         has_rule = 'room' in answer
@@ -191,7 +191,7 @@ class Parking:
         self._follow(queue, has_rule and answer['listens'])
         return answer
 
-    def _note_unanswered(self, call: str) -> None:
+    def _mark_unanswered(self, call: str) -> None:
         """Redis may have parked it all the same, so the next request must look for it."""
         for message in self._waiting:
             if call_of(message) == call:

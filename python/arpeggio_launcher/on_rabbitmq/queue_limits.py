@@ -20,7 +20,7 @@ class QueueLimits:
     def has_lines(self, queue: str) -> bool:
         return self._orders.has_key_rules(queue)
 
-    def note_shut(self, queue: str, again_ms: int) -> None:
+    def mark_shut(self, queue: str, again_ms: int) -> None:
         self._shut_until[queue] = time.monotonic() + again_ms / 1000
 
     def may_begin(self, queue: str) -> bool:
@@ -31,7 +31,7 @@ class QueueLimits:
             return False
         answer = self._in_flight.look_at(queue)
         if answer.verdict in (Verdict.SHUT, Verdict.PARK):
-            self.note_shut(queue, answer.again_ms)
+            self.mark_shut(queue, answer.again_ms)
             return False
         self._shut_until.pop(queue, None)
         return True

@@ -34,7 +34,7 @@ def return_or_send_anew(reject: Callable[..., None], message: Message, requeue: 
     return None
 
 
-def note_sent_anew(make: Callable[..., None], message: Message, raw: Any, *args: Any, **kwargs: Any) -> None:
+def mark_if_republished(make: Callable[..., None], message: Message, raw: Any, *args: Any, **kwargs: Any) -> None:
     """Such a message may be the copy of one that another worker runs, like one that RabbitMQ has returned."""
     make(message, raw, *args, **kwargs)
     if message.headers.get('compression') and not message.errors:

@@ -97,12 +97,12 @@ class RedisIntake(Intake):
         else:
             ack(qos, tag)
         if taker:
-            taker.note_ended()
+            taker.on_task_ended()
 
     def on_permit_released(self) -> None:
         taker = self.taker
         if taker:
-            taker.note_ended()
+            taker.on_task_ended()
 
     def taker_of(self, poller: MultiChannelPoller) -> Taker | None:
         taker = self.taker

@@ -97,7 +97,7 @@ class Taker:
                 self.acks.add(tag)
             self.request = None
 
-    def note_ended(self) -> None:
+    def on_task_ended(self) -> None:
         """A queue or a key that `maxInFlight` has shut may have a place now, or this worker room for a suspect."""
         self._has_ended_since_request = True
         if self.waits_for_room:

@@ -89,7 +89,7 @@ class Admission:
             if self._others_beside(request) >= isolation.most_at_once(suspicion.at_once if suspicion else self.slots):
                 self._wait_for_others(worker, request)
                 return False
-            self.in_flight.note_begun(self.intake.tag_of(request))
+            self.in_flight.mark_begun(self.intake.tag_of(request))
         if suspicion:
             isolation.running[request] = suspicion
         return True
@@ -100,9 +100,9 @@ class Admission:
         may_begin = limits.may_begin(worker, request)
         with contextlib.suppress(*REDIS_ERRORS):
             if not may_begin:
-                self.in_flight.note_waiting(self.intake.tag_of(request))
+                self.in_flight.mark_waiting(self.intake.tag_of(request))
             elif limits.has_waited(request):
-                self.in_flight.note_begun(self.intake.tag_of(request))
+                self.in_flight.mark_begun(self.intake.tag_of(request))
         if not may_begin:
             limits.keep(worker, request)
         return may_begin
@@ -130,7 +130,7 @@ class Admission:
     def _wait_for_others(self, worker: WorkController, request: Request) -> None:
         request.arpeggio_has_waited = True
         with contextlib.suppress(*REDIS_ERRORS):
-            self.in_flight.note_waiting(self.intake.tag_of(request))
+            self.in_flight.mark_waiting(self.intake.tag_of(request))
         if not self.isolation.waiting:
             worker.consumer.timer.call_after(LOOK_AGAIN_SECONDS, self._try_again, (worker,))
         self.isolation.waiting.append(request)
@@ -164,7 +164,7 @@ class Admission:
         backend.mark_as_failure(request.id, error, request=request._context, store_result=request.store_errors)
         request.acknowledge()
         state.task_ready(request)
-        self.attempts.note_end(request, ending)
+        self.attempts.on_end(request, ending)
 
     def _keep_dead_letter(self, request: Request, error: Exception) -> None:
         entry = self.in_flight.entry_of(self.intake.tag_of(request)).decode()

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from redis import Redis
 
 
-def note_start(client: Redis, prefix: str, pod_uid: str, start: int) -> None:
+def record_start(client: Redis, prefix: str, pod_uid: str, start: int) -> None:
     """By this time the operator finds the container of this worker."""
     key, old = prefix + shared.LIVES_KEY + pod_uid, start - shared.KEPT_STARTS
     write_bounded(client, ('HSET', key, start, int(time.time() * 1000)))

@@ -125,7 +125,7 @@ class Survivors:
         """In the main process, when it is known what becomes of the task."""
         if not is_awaited(request.request_dict) or state.should_terminate is not None:
             return
-        self.watcher.note_end(request, ending)
+        self.watcher.on_end(request, ending)
         if ending.state == 'Stopped':
             self.report(request.task, request._context, None)
         elif ending.has_failed() and not ending.was_traced:
@@ -206,7 +206,7 @@ def _logging_errors(call: AwaitingCall) -> Iterator[None]:
         log(f'the end of the unique task {call.id} could not be reported, so an equal call may run: {error!r}')
 
 
-def note_own_end(
+def record_own_end(
     update: Callable[..., None], task: Task, task_id: Any = None, state: Any = None, meta: Any = None, **kwargs: Any
 ) -> None:
     """A task may store its end by itself and then raise Ignore. The merged calls must not stay pending."""

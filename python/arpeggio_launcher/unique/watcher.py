@@ -60,7 +60,7 @@ class Watcher:
         self._thread: threading.Thread | None = None
         self._last_error = ''
 
-    def note_start(self, on_accepted: Callable[..., Any], request: Request, *args: Any, **kwargs: Any) -> Any:
+    def on_start(self, on_accepted: Callable[..., Any], request: Request, *args: Any, **kwargs: Any) -> Any:
         # With prefork, the end of a short task may be heard before its start.
         if is_awaited(request.request_dict) and not getattr(request, 'arpeggio_has_ended', False):
             with self._lock:
@@ -68,7 +68,7 @@ class Watcher:
                     self._watch(call, request.task).running.add(request)
         return on_accepted(request, *args, **kwargs)
 
-    def note_end(self, request: Request, ending: Ending) -> None:
+    def on_end(self, request: Request, ending: Ending) -> None:
         """A call stays watched while it waits for its retry or its replacement, when no other worker may know of it."""
         with self._lock:
             for call in awaiting_calls_of(request.request_dict):
