@@ -127,7 +127,7 @@ class Messages:
         headers.update(own)
         properties['priority'] = options.get('priority')
         before = dict(headers)
-        self._receivers.tell(name, properties, body=body, headers=headers, exchange='', routing_key=options['queue'])
+        self._receivers.notify(name, properties, body=body, headers=headers, exchange='', routing_key=options['queue'])
         changed = {key: value for key, value in headers.items() if key not in before or before[key] is not value}
         options['headers'] = {**{key: value for key, value in own.items() if key in headers}, **changed}
         options['priority'] = properties.get('priority')

@@ -27,7 +27,7 @@ class Receivers:
         both = (signals.before_task_publish, signals.after_task_publish)
         return any(is_of_app(each) for signal in both if signal.receivers for each in signal._live_receivers(task))
 
-    def tell(self, task: str, properties: Options, **message: Any) -> None:
+    def notify(self, task: str, properties: Options, **message: Any) -> None:
         """Both signals at once, and to all receivers even if one is stopped: a tracer must end the span it began."""
         only_before = {'properties': properties, 'declare': [], 'retry_policy': {}}
         calls = [

@@ -35,7 +35,7 @@ class Sender:
         self._direct = DirectSender(app, queue)
         self._may_fall_back = may_fall_back
         self._effects = Effects(are_harmless=trusts_hooks)
-        self._said: set[str] = set()
+        self._logged: set[str] = set()
 
     def send(self, sig: canvas.Signature, args: tuple[Any, ...], kwargs: Options, options: Options) -> Any:
         """Returns Celery's results, or None for a canvas without a task."""
@@ -84,8 +84,8 @@ class Sender:
     def fall_back(self, reason: UnsupportedCanvas) -> None:
         if not self._may_fall_back:
             raise reason
-        if str(reason) not in self._said:
-            self._said.add(str(reason))
+        if str(reason) not in self._logged:
+            self._logged.add(str(reason))
             logger.warning('A canvas runs natively, not through Arpeggio: %s. This is said once.', reason)
 
     def _check_app(self, options: Mapping[str, Any]) -> None:

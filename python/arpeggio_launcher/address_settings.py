@@ -38,7 +38,7 @@ def of_results(servers: Servers) -> dict[str, Any]:
     return {'result_backend': url, **parts, 'redis_backend_use_ssl': _tls_of(url, servers)}
 
 
-def unsaid(of_server: dict[str, Any]) -> dict[str, Any]:
+def settings_to_clear(of_server: dict[str, Any]) -> dict[str, Any]:
     """The settings to clear. Where the URL has a part it wins, and the app may use its own value for something else."""
     return {name: None for name, value in of_server.items() if value is None}
 

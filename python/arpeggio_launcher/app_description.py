@@ -93,8 +93,8 @@ def _notices_of(app: Celery) -> dict[str, list[str]]:
     settings.record_own_values(conf)
     if pod.pool_type == 'solo':
         settings.differing.discard('broker_heartbeat')
-    told = {*URL_SETTINGS, *BROKER_PARTS, *RESULTS_PARTS, *(f'{key}.global_keyprefix' for key in PREFIX_KEYS)}
-    notices = notices_of(app, pod, settings.differing - told - {'worker_concurrency'}, bool(conf.task_acks_late))
+    reported = {*URL_SETTINGS, *BROKER_PARTS, *RESULTS_PARTS, *(f'{key}.global_keyprefix' for key in PREFIX_KEYS)}
+    notices = notices_of(app, pod, settings.differing - reported - {'worker_concurrency'}, bool(conf.task_acks_late))
     return {**concerns_of_app(app, pod), **notices}
 
 

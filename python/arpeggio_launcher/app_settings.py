@@ -162,7 +162,7 @@ def _for_delivery(pod: Pod, servers: Servers) -> dict[str, Any]:
 
 
 def _for_broker(servers: Servers) -> dict[str, Any]:
-    settings = address_settings.unsaid(address_settings.of_broker(servers))
+    settings = address_settings.settings_to_clear(address_settings.of_broker(servers))
     if servers.rabbitmq_trust:
         settings['broker_use_ssl'] = servers.rabbitmq_trust
     if servers.broker_sentinels and servers.sentinel_tls:
@@ -171,7 +171,7 @@ def _for_broker(servers: Servers) -> dict[str, Any]:
 
 
 def _for_results(servers: Servers) -> dict[str, Any]:
-    settings = address_settings.unsaid(address_settings.of_results(servers))
+    settings = address_settings.settings_to_clear(address_settings.of_results(servers))
     # A task that ends while Redis restarts keeps its result, and sends the next one of its chain.
     settings['result_backend_always_retry'] = True
     if servers.results_sentinels:

@@ -31,7 +31,7 @@ def call_with_own_exception(
     meta, again = (backend.get_task_meta(hint['stored']) for _ in range(2))
     if not isinstance(again['result'], BaseException):  # It has expired since the carrier read it.
         return call_errbacks(backend, request, exc, traceback)
-    return call_errbacks(backend, request, _told(meta['result'], again['result'], hint), meta.get('traceback'))
+    return call_errbacks(backend, request, _errback_exception(meta['result'], again['result'], hint), meta.get('traceback'))
 
 
 def let_tasks_be_errbacks(app: Celery) -> None:
@@ -52,7 +52,7 @@ def _run_as_errback(task: Task) -> Callable[..., Any]:
         if not takes_failure(task, own, kwargs):
             return run(request['id'], *own, **kwargs)
         error, cause = (task.backend.exception_to_python(exc) for _ in range(2))
-        return run(Context(request), _told(error, cause, hint), traceback, *own, **kwargs)
+        return run(Context(request), _errback_exception(error, cause, hint), traceback, *own, **kwargs)
 
     return run_as_errback
 
@@ -73,8 +73,8 @@ def takes_failure(task: Task, args: tuple[Any, ...], kwargs: dict[str, Any]) -> 
         return bool(arity_greater(header, 1))
 
 
-def _told(exc: BaseException, cause: BaseException, hint: dict[str, Any]) -> BaseException:
+def _errback_exception(exc: BaseException, cause: BaseException, hint: dict[str, Any]) -> BaseException:
     """The cause is a copy of the exception, for errbacks that expect a ChordError and read `exc.__cause__`."""
-    told = ChordError(f'Dependency {hint["dependency"]} raised {exc!r}') if hint['dependency'] else exc
-    told.__cause__ = cause
-    return told
+    reported = ChordError(f'Dependency {hint["dependency"]} raised {exc!r}') if hint['dependency'] else exc
+    reported.__cause__ = cause
+    return reported

@@ -14,7 +14,7 @@ import signal
 import time
 from typing import Callable, Iterator
 
-from .pod_status import tell_end
+from .pod_status import report_termination
 
 LOOKS = 12
 PR_SET_PDEATHSIG = 1
@@ -64,7 +64,7 @@ class HangGuard:
             looks = looks + 1 if self._shared[PULSE] == seen else 0
             seen = self._shared[PULSE]
             if seen and looks >= LOOKS and not self._shared[HAS_TASK]:
-                tell_end('WorkerStalled', 'the main process of this worker hangs, and has no task: it starts again')
+                report_termination('WorkerStalled', 'the main process of this worker hangs, and has no task: it starts again')
                 for child in set(_children_of(worker)) - {os.getpid()}:
                     os.kill(child, signal.SIGKILL)
                 os.kill(worker, signal.SIGKILL)

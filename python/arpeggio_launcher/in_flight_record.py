@@ -133,7 +133,7 @@ def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
         'kombu': kombu.__version__,
         'broker': 'RabbitMQ' if servers.is_rabbitmq else 'Redis',
     }
-    told = None
+    logged = None
     while True:
         try:
             (start,) = write_bounded(client, ('INCR', prefix + shared.STARTS_KEY + pod.uid))
@@ -142,8 +142,8 @@ def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
             record_start(client, prefix, pod.uid, in_flight.start)
             return in_flight
         except REDIS_ERRORS as error:
-            if str(error) != told:
-                told = str(error)
+            if str(error) != logged:
+                logged = str(error)
                 server = 'Redis of the results' if servers.is_rabbitmq else 'broker'
-                log(f'the {server} does not answer, the worker waits for it: {told}')
+                log(f'the {server} does not answer, the worker waits for it: {logged}')
             time.sleep(1)

@@ -24,9 +24,9 @@ LOOK_SECONDS = 3
 def refuse_while(pod: Pod, reason: str, find_trouble: Callable[[], str | None]) -> None:
     """Returns when there is no trouble. The reason becomes that of the pool's condition Ready."""
     mark = os.path.join(MARKS_FOLDER, f'arpeggio-{pod.uid}-{reason}')
-    has_told = _take(mark)
+    has_reported = _take(mark)
     trouble, logged = find_trouble(), None
-    if trouble and not has_told:
+    if trouble and not has_reported:
         # Without a mark, every start would end.
         with contextlib.suppress(OSError), open(mark, 'x'):
             atexit.register(os._exit, UNFIT_EXIT_CODE)  # The program of Celery 5.2 forgets the code of its worker.

@@ -16,7 +16,7 @@ from billiard import active_children
 from celery._state import get_current_worker_task
 
 from .intake import is_shutting_down
-from .pod_status import tell_end
+from .pod_status import report_termination
 from .shared_with_operator import LOCKED_OUT_SECONDS
 
 # When the present series of refusals began, and the time of the last one.
@@ -41,7 +41,7 @@ class LockedOut:
         is_locked_out = last - since >= LOCKED_OUT_SECONDS and time.monotonic() - last <= LONGEST_GAP_SECONDS
         if not is_locked_out or not is_shutting_down():
             return
-        tell_end(
+        report_termination(
             'LockedOut', 'Redis refuses the password or the certificate of this pod: its tasks run again elsewhere'
         )
         for child in active_children():

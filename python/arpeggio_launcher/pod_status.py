@@ -27,7 +27,7 @@ def clear_online_mark() -> None:
             file.truncate(0)
 
 
-def tell_end(reason: str, sentence: str) -> None:
+def report_termination(reason: str, sentence: str) -> None:
     """Says why the container is about to end. `kubectl describe pod` and the pool's status show it."""
     text = reason + ': ' + ' '.join(sentence.split())
     log(text)
@@ -36,7 +36,7 @@ def tell_end(reason: str, sentence: str) -> None:
 
 def refuse(reason: str, sentence: str) -> NoReturn:
     """Ends a worker that cannot run in this image. The reason becomes that of the pool's condition Ready."""
-    tell_end(reason, sentence)
+    report_termination(reason, sentence)
     sys.exit(UNFIT_EXIT_CODE)
 
 

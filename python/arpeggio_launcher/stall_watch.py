@@ -15,7 +15,7 @@ from celery.worker.consumer import Consumer
 
 from .eta_schedule.schedule import Schedule
 from .intake import Intake
-from .pod_status import tell_end
+from .pod_status import report_termination
 from .redis_errors import REDIS_ERRORS
 
 LOOK_SECONDS = 5
@@ -35,7 +35,7 @@ def watch_for_stall(intake: Intake, consumer: Consumer, schedule: Schedule, most
         since = (since or time.monotonic()) if is_stalled else None
         if since and time.monotonic() - since >= most_idle_seconds:
             idle = f'this worker has taken none for {int(most_idle_seconds)} s'
-            tell_end('WorkerStalled', f'messages wait, and {idle}: it starts again')
+            report_termination('WorkerStalled', f'messages wait, and {idle}: it starts again')
             for child in active_children():
                 os.kill(child.pid, signal.SIGKILL)
             os._exit(75)

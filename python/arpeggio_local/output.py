@@ -46,7 +46,7 @@ class LineSink(io.RawIOBase):
         self._rest = rest[rest.rstrip(b'\r').rfind(b'\r') + 1 :]
         if lines:
             shown = b'\n'.join(line.rstrip(b'\r').rpartition(b'\r')[2] for line in lines)
-            say(self._level, shown.decode(errors='replace'))
+            emit_line(self._level, shown.decode(errors='replace'))
         return len(data)
 
     def end_line(self) -> None:
@@ -66,13 +66,13 @@ class LogSink(logging.Handler):
         except Exception:
             self.handleError(record)
             return
-        say('error' if record.levelno >= logging.ERROR else 'warn' if record.levelno >= logging.WARN else 'info', text)
+        emit_line('error' if record.levelno >= logging.ERROR else 'warn' if record.levelno >= logging.WARN else 'info', text)
 
 
 _sinks = (LineSink(1, 'info'), LineSink(2, 'warn'))
 
 
-def say(level: str, text: str) -> None:
+def emit_line(level: str, text: str) -> None:
     with contextlib.suppress(ConnectionError, FileNotFoundError):  # A thread of the app outlives the command.
         link.ask('log', level=level, text=text)
 

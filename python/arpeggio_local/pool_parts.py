@@ -25,16 +25,16 @@ class LocalRecord:
     """Tells the engine at once what a pool's `Record` tells in batches."""
 
     def began(self, attempt: Attempt) -> None:
-        attempt.told_at = 0
-        _tell(attempt)
+        attempt.reported_at = 0
+        _report(attempt)
 
     def ended(self, attempt: Attempt, state: str, **details: object) -> None:
         attempt.event = {**attempt.event, 'attempt': state, **details}
-        _tell(attempt)
+        _report(attempt)
 
 
-def _tell(attempt: Attempt) -> None:
-    step_id = attempt.step_to_tell()
+def _report(attempt: Attempt) -> None:
+    step_id = attempt.step_to_report()
     if step_id:
         text = json.dumps(attempt.event, separators=(',', ':'), default=str)
         link.ask('note', id=record_id_of(step_id), text=text, order=attempt.order())

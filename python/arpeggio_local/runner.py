@@ -74,7 +74,7 @@ class Runner:
             request.task.backend.mark_as_done(request.id, loads(order['result']), request._context)
         else:
             self._execute(request, is_revoked=order['does'] == 'Revoke')
-        _tell_end(job, request)
+        _report_end(job, request)
 
     def announce(self, job: dict[str, Any], fate: dict[str, Any]) -> None:
         """Does what the main process of a worker does for a task whose process has gone."""
@@ -89,7 +89,7 @@ class Runner:
             request.on_timeout(False, fate['seconds'])
         else:
             request.on_failure(_info_of(WorkerLostError(f'Worker exited prematurely: {fate["status"]}.')))
-        _tell_end(job, request, traceback=fate['traceback'])
+        _report_end(job, request, traceback=fate['traceback'])
 
     def apply_async(self, trace_task: Callable[..., Any], args: tuple[Any, ...], **options: Any) -> None:
         """A request takes the runner for its pool."""
@@ -178,7 +178,7 @@ class Runner:
             state.revoked.discard(request.id)  # The command remembers it, for all processes.
 
 
-def _tell_end(job: dict[str, Any], request: Request, traceback: str | None = None) -> None:
+def _report_end(job: dict[str, Any], request: Request, traceback: str | None = None) -> None:
     end_lines()
     attempt = getattr(request, 'arpeggio_attempt', None)
     event = attempt.event if attempt else {'attempt': 'Returned'}

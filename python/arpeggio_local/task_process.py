@@ -32,7 +32,7 @@ def serve(app: Celery, runner: Runner, index: int) -> NoReturn:
         last_words = LastWords()
         current_process().index = index
         process_initializer(app, HOSTNAME)
-        _hear_signals(runner, last_words)
+        _install_signal_handlers(runner, last_words)
         jobs = iter(lambda: link.ask('next'), None)
         for job in itertools.islice(jobs, app.conf.worker_max_tasks_per_child or None):
             runner.run(job)
@@ -50,7 +50,7 @@ def serve(app: Celery, runner: Runner, index: int) -> NoReturn:
             exit_now(code)
 
 
-def _hear_signals(runner: Runner, last_words: LastWords) -> None:
+def _install_signal_handlers(runner: Runner, last_words: LastWords) -> None:
     def terminate(*_: Any) -> None:
         last_words.write()
         raise Terminating

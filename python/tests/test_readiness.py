@@ -1,7 +1,7 @@
 import pytest
 
 from arpeggio_launcher.app_import import find_app_or_refuse
-from arpeggio_launcher.pod_status import clear_online_mark, mark_online, tell_end
+from arpeggio_launcher.pod_status import clear_online_mark, mark_online, report_termination
 from startup_probe import is_online
 
 
@@ -21,7 +21,7 @@ def test_a_pod_whose_app_cannot_be_imported_is_never_ready(termination_log):
 
 def test_a_worker_that_is_ending_is_no_longer_online(termination_log):
     mark_online()
-    tell_end('WorkerStalled', 'it hangs,\n  and starts again')
+    report_termination('WorkerStalled', 'it hangs,\n  and starts again')
     assert termination_log.read_text() == 'WorkerStalled: it hangs, and starts again'
     assert not is_online(termination_log, 1)
 
@@ -29,7 +29,7 @@ def test_a_worker_that_is_ending_is_no_longer_online(termination_log):
 def test_the_reason_is_told_whatever_characters_an_error_has(termination_log):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr('arpeggio_launcher.pod_status.log', lambda _: None)
-        tell_end('AppNotImportable', 'no file größe-\udcff.py')
+        report_termination('AppNotImportable', 'no file größe-\udcff.py')
     assert termination_log.read_text(encoding='utf-8') == 'AppNotImportable: no file größe-?.py'
 
 
@@ -37,6 +37,6 @@ def test_a_crash_after_the_start_leaves_the_file_empty_and_a_reason_stays(termin
     mark_online()
     clear_online_mark()
     assert termination_log.read_text() == ''
-    tell_end('WorkerStalled', 'it hangs')
+    report_termination('WorkerStalled', 'it hangs')
     clear_online_mark()
     assert termination_log.read_text() == 'WorkerStalled: it hangs'

@@ -18,11 +18,11 @@ def test_a_worker_that_only_schedules_messages_is_not_stalled(monkeypatch, store
         if next(looks, None) is None:
             raise Over('went on')
 
-    def tell_end(reason, _message):
+    def report_termination(reason, _message):
         raise Over(reason)
 
     monkeypatch.setattr(stall_watch, 'time', SimpleNamespace(sleep=sleep, monotonic=lambda: 1))
-    monkeypatch.setattr(stall_watch, 'tell_end', tell_end)
+    monkeypatch.setattr(stall_watch, 'report_termination', report_termination)
     intake = SimpleNamespace(is_closed=lambda: False, work_waits=lambda _consumer: True)
     with pytest.raises(Over, match=end):
         stall_watch.watch_for_stall(intake, None, schedule, 0)

@@ -35,9 +35,9 @@ class Attempt:
         if works_for and works_for != event['id']:
             event['stepId'] = works_for
         # When the operator was last told that it runs.
-        self.told_at: float | None = None
+        self.reported_at: float | None = None
 
-    def step_to_tell(self) -> str | None:
+    def step_to_report(self) -> str | None:
         """The step of a Workflow for which the present note is news that no result brings."""
         state = self.event['attempt']
         is_decisive = shared.NOTE_KEPT_MS[state] > BRIEF_MS
@@ -45,7 +45,7 @@ class Attempt:
             # The step stays Replaced until a part of its replacement ends in a way after which no result can come.
             is_inner_without_result = state == 'Unstored' and self.step != self.replaced_step
             return self.replaced_step if is_decisive and state != 'Replaced' and not is_inner_without_result else None
-        must_report = is_decisive or state == 'Retrying' or self.told_at is not None
+        must_report = is_decisive or state == 'Retrying' or self.reported_at is not None
         return self.step if must_report else None
 
     def order(self) -> int:
@@ -54,9 +54,9 @@ class Attempt:
 
     def is_due(self, now: float) -> bool:
         """Whether the operator should hear, or hear again, that this attempt runs."""
-        if self.told_at is None:
+        if self.reported_at is None:
             return bool(now * 1000 - self.event['beganAtMs'] >= shared.TELL_BEGUN_AFTER_MS)
-        return abs(now - self.told_at) * 1000 >= shared.REPEAT_BEGUN_MS
+        return abs(now - self.reported_at) * 1000 >= shared.REPEAT_BEGUN_MS
 
 
 class Record:
@@ -84,7 +84,7 @@ class Record:
         # In this order, a roll call finds the attempt in one of the two.
         self._changed.append(attempt)
         self._running.discard(attempt)
-        if attempt.step_to_tell():
+        if attempt.step_to_report():
             self._for_steps.append(attempt)
             self._is_urgent.set()
 
@@ -119,7 +119,7 @@ class Record:
         now = time.time()
         for attempt in self._running.copy():
             if attempt.is_due(now):
-                attempt.told_at = now
+                attempt.reported_at = now
                 yield attempt
 
     def _send(self, for_steps: list[Attempt], batches: list[dict[str, Any]]) -> None:
@@ -128,7 +128,7 @@ class Record:
             batch = batches[at // most] if at < len(batches) * most else None
             keys, args = list(self._keys), [_text_of(batch) if batch else '']
             for attempt in for_steps[at : at + most]:
-                step_id, event = attempt.step_to_tell(), attempt.event
+                step_id, event = attempt.step_to_report(), attempt.event
                 if step_id:
                     keys.append(self._start_of_results + record_id_of(step_id))
                     args += [_text_of(event), str(attempt.order()), str(shared.NOTE_KEPT_MS[event['attempt']])]

@@ -107,7 +107,7 @@ class Sender:
                 self._send_run(run)
             except Exception as error:
                 if self._courier.recover_from(error):
-                    trouble = self._told(f'RabbitMQ does not take the run of {name}: {error!r}')
+                    trouble = self._log_problem(f'RabbitMQ does not take the run of {name}: {error!r}')
                     self._keep_lease()
                     continue
                 cursor = self.cursors.get(name)
@@ -119,7 +119,7 @@ class Sender:
 
     def on_redis_error(self, error: Exception) -> None:
         self._ledger.reconnect()
-        self._told(f'Redis does not take the state of the schedule: {error}')
+        self._log_problem(f'Redis does not take the state of the schedule: {error}')
 
     def _send_run(self, run: _Unconfirmed) -> None:
         may_be_copy, run.may_be_copy = run.may_be_copy, True
@@ -134,7 +134,7 @@ class Sender:
     def _wait_after(self, error: Exception) -> None:
         """The first attempt follows at once: a connection may only have gone stale."""
         is_repeated = bool(self._trouble)
-        self._told(f'a due task waits until the broker takes it: {error!r}')
+        self._log_problem(f'a due task waits until the broker takes it: {error!r}')
         self._ledger.reconnect()
         self._keep_lease()
         if is_repeated:
@@ -147,7 +147,7 @@ class Sender:
             if self._ledger.hold(self._trouble):
                 self.forget()
 
-    def _told(self, trouble: str) -> str:
+    def _log_problem(self, trouble: str) -> str:
         if trouble != self._trouble:
             log(trouble)
         self._trouble = trouble

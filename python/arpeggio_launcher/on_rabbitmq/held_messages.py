@@ -108,10 +108,10 @@ class HeldMessages:
             self._settle(message, _fail_without_connection, returns)
             message.is_settled = True
 
-    def _settle(self, message: Message, tell_rabbitmq: Callable[[], None], returns: bool) -> None:
+    def _settle(self, message: Message, notify_rabbitmq: Callable[[], None], returns: bool) -> None:
         self._expected.pop(message, None)
         if not getattr(message, 'record_tag', None):
-            return None if hasattr(message, 'is_settled') else tell_rabbitmq()
+            return None if hasattr(message, 'is_settled') else notify_rabbitmq()
         if message.record_tag.endswith(RELEASED):
             has_copy = message.channel.connection is None  # RabbitMQ may not have stored the acknowledgement.
             return self.remove(message, 0 if returns else LOST_ACK_SECONDS if has_copy else self._done_seconds)
@@ -121,7 +121,7 @@ class HeldMessages:
             with contextlib.suppress(*REDIS_ERRORS):
                 self._in_flight.flush()
         try:
-            tell_rabbitmq()
+            notify_rabbitmq()
             if not returns:
                 self._record_acknowledged(message.record_tag)
         except Exception:  # The connection broke while the task ran, so RabbitMQ sends the message again.

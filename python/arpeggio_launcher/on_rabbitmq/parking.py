@@ -57,7 +57,7 @@ class Parking:
         self._listens: dict[str, bool] = {}
         # The last parked calls with their times, and what Redis has yet to hear of such calls.
         self._parked: deque[tuple[float, str]] = deque(maxlen=10_000)
-        self._news: dict[str, list[str]] = {}
+        self._updates: dict[str, list[str]] = {}
 
     def begin(self, subscriptions: Subscriptions) -> None:
         """For a new connection. RabbitMQ has returned what the last one had."""
@@ -126,10 +126,10 @@ class Parking:
         self._parked.clear()
         self._waiting = []
         if calls:
-            self._news = {'doubted': self._news.get('doubted', []) + calls}
+            self._updates = {'doubted': self._updates.get('doubted', []) + calls}
             with contextlib.suppress(*REDIS_ERRORS):
-                self._in_flight.park({'queue': '', **self._news}, [], [])
-                self._news = {}
+                self._in_flight.park({'queue': '', **self._updates}, [], [])
+                self._updates = {}
 
     def _park(self, message: Message) -> bool:
         """Returns whether later messages of its queue may be parked now."""
@@ -167,20 +167,20 @@ class Parking:
         with contextlib.suppress(Exception):  # Celery's loop notices a broken connection by itself.
             message.ack()
             if verdict is Verdict.PARKED:
-                self._news.setdefault('acknowledged', []).append(call)
+                self._updates.setdefault('acknowledged', []).append(call)
 
     def _ask(self, queue: str, messages: list[dict[str, Any]], texts: list[str]) -> dict[str, Any]:
         """What has arrived is parked also beyond the bound: to give it back would let others overtake it."""
-        news, self._news = self._news, {}
+        updates, self._updates = self._updates, {}
         most = self._subscriptions.max_priority_of(queue)
-        request = {'queue': queue, **self._parker, **({'maxPriority': most} if most else {}), **news}
+        request = {'queue': queue, **self._parker, **({'maxPriority': most} if most else {}), **updates}
         try:
             answer = self._in_flight.park(request, messages, texts)
         except REDIS_ERRORS as error:
             if str(error) != self._troubles.get(queue):
                 self._troubles[queue] = str(error)
                 log(f'messages of {queue} cannot be parked in the Redis of the results now: {error}')
-            self._news = {name: news.get(name, []) + self._news.get(name, []) for name in {*news, *self._news}}
+            self._updates = {name: updates.get(name, []) + self._updates.get(name, []) for name in {*updates, *self._updates}}
             for each in messages:
                 self._mark_unanswered(each['call'])
             raise

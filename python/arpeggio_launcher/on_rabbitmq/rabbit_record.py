@@ -249,7 +249,7 @@ class RabbitRecord:
             self.flush()
             recorded = {tag.decode() for tag in self._in_flight.client.hkeys(self._in_flight.messages_key)}
             unknown = [tag for tag in recorded if not self.has(tag.rstrip(RELEASED))]
-            self._finished += [self._ended_unheard(tag) for tag in unknown if not tag.startswith(self._lined_head)]
+            self._finished += [self._recover_lost_end(tag) for tag in unknown if not tag.startswith(self._lined_head)]
             self.flush()
             lacking = {
                 tag: held
@@ -290,7 +290,7 @@ class RabbitRecord:
             epoch=previous.epoch + may_have_missed_copy,
         )
 
-    def _ended_unheard(self, tag: str) -> Finished:
+    def _recover_lost_end(self, tag: str) -> Finished:
         """Redis has lost the end of a task, and probably its result. If anybody waits for that, it runs again."""
         entry = '' if tag in self._in_flight.acknowledged_early else self._in_flight.entry_of(tag).decode()
         headers = json.loads(entry)[0]['headers'] if entry else {}

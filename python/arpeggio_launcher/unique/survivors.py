@@ -104,7 +104,7 @@ class Survivors:
         for call in calls[:MAX_NESTED_CALLS]:
             if call[:2] == (request.get(UNIQUE_HEADER), request.id):
                 with _logging_errors(call):
-                    self._say(call, 'Replaced')
+                    self._call_script(call, 'Replaced')
         return replace(task, marked)
 
     def report_failed_chord(
@@ -186,14 +186,14 @@ class Survivors:
             self._send_gone(call)
             return
         with _logging_errors(call):
-            if self._say(call, 'Ended') == b'Wanted':
-                self._say(call, *_words_for(outcome, task, call.id, is_binary_step))
+            if self._call_script(call, 'Ended') == b'Wanted':
+                self._call_script(call, *_script_args_for(outcome, task, call.id, is_binary_step))
 
     def _send_gone(self, call: AwaitingCall) -> None:
         with _logging_errors(call):
-            self._say(call, 'Cancelled' if call.role == MEMBER else 'Gone')
+            self._call_script(call, 'Cancelled' if call.role == MEMBER else 'Gone')
 
-    def _say(self, call: AwaitingCall, *how: str) -> Any:
+    def _call_script(self, call: AwaitingCall, *how: str) -> Any:
         return self._end_unique(args=[self._prefix, call.header, call.id, *how])
 
 
@@ -216,7 +216,7 @@ def record_own_end(
     update(task, task_id, state, meta, **kwargs)
 
 
-def _words_for(outcome: Outcome | NotShared, task: Task, into: str, is_binary_step: bool) -> tuple[str, str]:
+def _script_args_for(outcome: Outcome | NotShared, task: Task, into: str, is_binary_step: bool) -> tuple[str, str]:
     try:
         if isinstance(outcome, NotShared):
             raise outcome
