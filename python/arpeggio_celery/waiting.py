@@ -12,7 +12,7 @@ from celery.result import AsyncResult, GroupResult
 
 from .read_together import read_together
 
-LOOK_AGAIN_SECONDS = 5.0
+RECHECK_SECONDS = 5.0
 # How long the ChordError of a failed header may take to reach an app's own result store. It may have to start a pod.
 CHORD_ERROR_SECONDS = 30.0
 
@@ -67,12 +67,12 @@ class Waiting(AsyncResult):
     def _get_in_turns(self, timeout: float | None, *args: Any, **options: Any) -> Any:
         """Celery subscribes and reads on two connections. It misses a result between them, and never reads again."""
         until = time.monotonic() + (math.inf if timeout is None else timeout)
-        while timeout is None or timeout > LOOK_AGAIN_SECONDS:
+        while timeout is None or timeout > RECHECK_SECONDS:
             began = time.monotonic()
             try:
-                return super().get(LOOK_AGAIN_SECONDS, *args, **options)
+                return super().get(RECHECK_SECONDS, *args, **options)
             except TimeoutError:
-                if time.monotonic() - began < LOOK_AGAIN_SECONDS / 2:
+                if time.monotonic() - began < RECHECK_SECONDS / 2:
                     raise  # A task has failed with this class.
             # For older releases of Celery, a timeout of 0 is none.
             timeout = max(until - time.monotonic(), 0.001)

@@ -50,12 +50,12 @@ class EndlessTasks:
 
 def _without_waiting(wait: Callable[..., Any], *args: Any, **options: Any) -> Any:
     """Celery calls `on_interval` between two looks at the store, and for a group also after the last one."""
-    looks, own = itertools.count(), options.get('on_interval')
+    checks, own = itertools.count(), options.get('on_interval')
 
     def refuse_second() -> None:
         if own:
             own()
-        if next(looks):
+        if next(checks):
             why = 'a task waits for the result of another, which cannot run meanwhile in the thread of the test'
             pytest.fail(f'{why}; replace the one that waits, or try it with arpeggio run')
 

@@ -226,7 +226,7 @@ def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
     yield wrap('kombu.transport.redis:Channel._brpop_read', intake.read_answer)
     yield wrap('kombu.transport.redis:MultiChannelPoller.handle_event', intake.read_watcher)
     yield wrap('kombu.transport.redis:Transport.drain_events', slots.drain_briefly)
-    yield wrap('kombu.transport.redis:MultiChannelPoller.on_readable', slots.read_and_look)
+    yield wrap('kombu.transport.redis:MultiChannelPoller.on_readable', slots.read_and_set_timer)
     yield wrap('kombu.transport.redis:QoS.append', intake.count_as_delivered)
     yield wrap('kombu.transport.redis:QoS.ack', intake.ask_after_end, lost.remove_now_or_later)
     yield wrap('kombu.transport.redis:QoS.reject', lost.return_now_or_later)

@@ -9,7 +9,7 @@ from celery import current_task
 from celery.app.task import Context
 from celery.backends.redis import RedisBackend
 
-LOOK_AGAIN_SECONDS = 0.2
+RECHECK_SECONDS = 0.2
 # From Celery 5.7 on, this script counts a member, and the last reporter claims the body.
 CLAIMS_BODY = hasattr(RedisBackend, '_chord_part_return_script')
 
@@ -27,7 +27,7 @@ def waiting_for_claim(make_script: Any) -> property:
                 # Outside a task this is the worker's main loop, which must not wait.
                 if has_claimed or not is_complete or not current_task:
                     return answer
-                time.sleep(LOOK_AGAIN_SECONDS)
+                time.sleep(RECHECK_SECONDS)
 
         return report
 

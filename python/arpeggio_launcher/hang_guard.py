@@ -16,7 +16,7 @@ from typing import Callable, Iterator
 
 from .pod_status import report_termination
 
-LOOKS = 12
+MAX_MISSED_CHECKS = 12
 PR_SET_PDEATHSIG = 1
 # The shared bytes. The first changes every second while the worker is online and runs Python.
 PULSE, HAS_TASK = 0, 1
@@ -24,7 +24,7 @@ PULSE, HAS_TASK = 0, 1
 
 class HangGuard:
     def __init__(self, hanging_seconds: float) -> None:
-        self._look_seconds = hanging_seconds / LOOKS
+        self._check_seconds = hanging_seconds / MAX_MISSED_CHECKS
         self._shared = mmap.mmap(-1, 2)
         self._requests_made = 0
 
@@ -57,13 +57,13 @@ class HangGuard:
         self._shared[HAS_TASK] = 1
 
     def _watch(self, worker: int) -> None:
-        seen, looks = 0, 0
+        seen, checks = 0, 0
         while os.getppid() == worker:
-            time.sleep(self._look_seconds)
+            time.sleep(self._check_seconds)
             # Looks count, not time: whoever stops the whole container stops this process, too.
-            looks = looks + 1 if self._shared[PULSE] == seen else 0
+            checks = checks + 1 if self._shared[PULSE] == seen else 0
             seen = self._shared[PULSE]
-            if seen and looks >= LOOKS and not self._shared[HAS_TASK]:
+            if seen and checks >= MAX_MISSED_CHECKS and not self._shared[HAS_TASK]:
                 report_termination('WorkerStalled', 'the main process of this worker hangs, and has no task: it starts again')
                 for child in set(_children_of(worker)) - {os.getpid()}:
                     os.kill(child, signal.SIGKILL)

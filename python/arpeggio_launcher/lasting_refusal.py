@@ -18,7 +18,7 @@ from .shared_with_operator import UNFIT_EXIT_CODE
 
 # A volume of the pod, which outlives the container.
 MARKS_FOLDER = '/tmp'
-LOOK_SECONDS = 3
+POLL_SECONDS = 3
 
 
 def refuse_while(pod: Pod, reason: str, find_trouble: Callable[[], str | None]) -> None:
@@ -34,7 +34,7 @@ def refuse_while(pod: Pod, reason: str, find_trouble: Callable[[], str | None]) 
     while trouble:
         if trouble != logged:
             log(f'the pod waits, because {trouble}')
-        time.sleep(LOOK_SECONDS)
+        time.sleep(POLL_SECONDS)
         trouble, logged = find_trouble(), trouble
 
 

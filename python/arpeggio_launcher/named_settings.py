@@ -21,7 +21,7 @@ from .shared_with_operator import KNOWN_SETTINGS, NEWEST_CELERY, REPLACED_SETTIN
 
 DICTIONARIES = ('broker_transport_options', 'result_backend_transport_options')
 # Other keys belong to the app or to an extension, such as `redbeat_redis_url`.
-LOOKS_LIKE_CELERY = re.compile('(task|worker|broker|result|beat)_')
+CELERY_SETTING_PREFIX = re.compile('(task|worker|broker|result|beat)_')
 OLD_PREFIXES = {'CELERY_': '', 'CELERYD_': 'worker_', 'CELERYBEAT_': 'beat_', 'BROKER_': 'broker_'}
 # Attributes of a task, and the value with which each rejects a message if the task is acknowledged late.
 REJECTING = {
@@ -103,7 +103,7 @@ def _unknown_in(conf: Settings) -> Iterator[str]:
     yield from (name for name in DEFAULTS if name not in KNOWN_SETTINGS and _is_own(conf, name))
     for key in [key for each in conf.maps[:-1] for key in each if isinstance(key, str)]:
         name = _present_name(key, conf.prefix)
-        if LOOKS_LIKE_CELERY.match(name) and name not in KNOWN_SETTINGS and name not in DEFAULTS:
+        if CELERY_SETTING_PREFIX.match(name) and name not in KNOWN_SETTINGS and name not in DEFAULTS:
             yield key
     for setting in DICTIONARIES:
         yield from (

@@ -20,7 +20,7 @@ from .pod import Pod
 from .running_tasks import is_merged
 
 # Remote control may have raised the rate.
-LOOK_AGAIN_SECONDS = 1
+RECHECK_SECONDS = 1
 # Stands for a `worker_prefetch_multiplier` of 0, with which Celery holds any number of messages.
 LARGEST_MULTIPLIER = 1000
 
@@ -68,7 +68,7 @@ class RateLimits:
         line = self._lines.setdefault(name, deque())
         line.append(request)
         if len(line) == 1:
-            self._look_later(worker, name, line)
+            self._schedule_release(worker, name, line)
 
     def has_waited(self, request: Request) -> bool:
         return request in self._waited
@@ -88,16 +88,16 @@ class RateLimits:
         requests, self._lines, self._count = self.waiting(), {}, 0
         return requests
 
-    def _look_later(self, worker: WorkController, name: str, line: deque[Request]) -> None:
+    def _schedule_release(self, worker: WorkController, name: str, line: deque[Request]) -> None:
         bucket = worker.consumer.task_buckets[name]
-        seconds = min(bucket.expected_time(1), LOOK_AGAIN_SECONDS) if bucket else 0
-        worker.consumer.timer.call_after(seconds, self._look, (worker, name, line))
+        seconds = min(bucket.expected_time(1), RECHECK_SECONDS) if bucket else 0
+        worker.consumer.timer.call_after(seconds, self._release_due, (worker, name, line))
 
-    def _look(self, worker: WorkController, name: str, line: deque[Request]) -> None:
+    def _release_due(self, worker: WorkController, name: str, line: deque[Request]) -> None:
         while self._lines.get(name) is line and not self._is_shutting_down():
             bucket = worker.consumer.task_buckets[name]
             if bucket and not bucket.can_consume(1):
-                self._look_later(worker, name, line)
+                self._schedule_release(worker, name, line)
                 return
             request = line.popleft()
             if not line:

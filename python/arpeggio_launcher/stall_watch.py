@@ -18,14 +18,14 @@ from .intake import Intake
 from .pod_status import report_termination
 from .redis_errors import REDIS_ERRORS
 
-LOOK_SECONDS = 5
+POLL_SECONDS = 5
 
 
 def watch_for_stall(intake: Intake, consumer: Consumer, schedule: Schedule, most_idle_seconds: float) -> None:
     """Runs in a thread of the worker."""
     taken, since = -1, None
     while True:
-        time.sleep(LOOK_SECONDS)
+        time.sleep(POLL_SECONDS)
         try:
             before, taken = taken, sum(state.total_count.values()) + schedule.offered
             is_idle = taken == before and not intake.is_closed() and not state.reserved_requests

@@ -8,7 +8,7 @@ import socket
 from typing import Any, Callable
 
 SOCKET_VARIABLE = 'ARPEGGIO_LOCAL_SOCKET'
-LOOK_SECONDS = 0.02
+POLL_SECONDS = 0.02
 
 # The process in whose name questions are asked. One that a task forks speaks for that task.
 speaker = os.getpid()
@@ -59,7 +59,7 @@ def _connect(path: str) -> socket.socket:
 
 def _read_line(connection: socket.socket, while_waiting: Callable[[], None] | None) -> bytearray:
     line = bytearray()
-    connection.settimeout(LOOK_SECONDS if while_waiting else None)
+    connection.settimeout(POLL_SECONDS if while_waiting else None)
     while not line.endswith(b'\n'):
         try:
             part = connection.recv(1 << 18)

@@ -493,7 +493,7 @@ def test_a_result_whose_notice_was_missed_is_read_again(app, monkeypatch):
         time.sleep(timeout)
         raise TimeoutError
 
-    monkeypatch.setattr(waiting, 'LOOK_AGAIN_SECONDS', 0.05)
+    monkeypatch.setattr(waiting, 'RECHECK_SECONDS', 0.05)
     with pytest.raises(TimeoutError):
         result.get(timeout=0.12, interval=0.01)
     monkeypatch.setattr(app.backend, 'wait_for_pending', miss_it)

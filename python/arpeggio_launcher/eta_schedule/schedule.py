@@ -16,7 +16,7 @@ from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import SCHEDULE_LUA
 
 # How often to look for messages that other workers have stored. Each worker knows at once about its own.
-LOOK_SECONDS = 1
+POLL_SECONDS = 1
 CLOSE_WITHIN_SECONDS = 5
 # A script blocks all other clients of Redis.
 IDS_A_CALL = 500
@@ -46,7 +46,7 @@ class Schedule:
         self._in_flight = in_flight
         self._queues = queues
         self._script = in_flight.client.register_script(SCHEDULE_LUA)
-        self._look_at = 0.0
+        self._poll_at = 0.0
         self._changed = threading.Condition()
         self._releasing = threading.Lock()
 
@@ -56,13 +56,13 @@ class Schedule:
         self.offered += 1
         *fields, text = entry
         (verdict,) = self._call('store', in_flight.messages_key, in_flight.index_key, *fields, delay_seconds * 1000, text)
-        self._look_within(delay_seconds)
+        self._poll_within(delay_seconds)
         return str(verdict.decode())
 
     def revoke(self, ids: Sequence[str]) -> None:
         for at in range(0, len(ids), IDS_A_CALL):
             self._call('revoke', *ids[at : at + IDS_A_CALL])
-        self._look_within(0)
+        self._poll_within(0)
 
     def revoke_stamps(self, stamps: object) -> None:
         """`stamps` is the argument of `revoke_by_stamped_headers`."""
@@ -75,10 +75,10 @@ class Schedule:
     def release_for_ever(self, send_due: SendDue | None) -> None:
         while True:
             with self._changed:
-                while time.monotonic() < self._look_at:
-                    self._changed.wait(self._look_at - time.monotonic())
-                self._look_at = math.inf
-            seconds: float = LOOK_SECONDS
+                while time.monotonic() < self._poll_at:
+                    self._changed.wait(self._poll_at - time.monotonic())
+                self._poll_at = math.inf
+            seconds: float = POLL_SECONDS
             with self._releasing:
                 if is_shutting_down():
                     return
@@ -87,7 +87,7 @@ class Schedule:
                         seconds = min(seconds, self._release(send_due))
                 except Exception as error:  # Without this thread, due messages would depend on the operator.
                     log(f'due messages could not go to their queues: {error!r}')
-            self._look_within(seconds)
+            self._poll_within(seconds)
 
     def close(self) -> None:
         """Waits for messages that are on their way to RabbitMQ. They would be sent a second time."""
@@ -104,10 +104,10 @@ class Schedule:
         self._call('confirm', receipt, *(value for each in known for value in each))
         return 0 if all(fates) else math.inf
 
-    def _look_within(self, seconds: float) -> None:
+    def _poll_within(self, seconds: float) -> None:
         with self._changed:
-            if time.monotonic() + seconds < self._look_at:
-                self._look_at = time.monotonic() + seconds
+            if time.monotonic() + seconds < self._poll_at:
+                self._poll_at = time.monotonic() + seconds
                 self._changed.notify()
 
     def _call(self, operation: str, *args: str | bytes | float) -> Any:

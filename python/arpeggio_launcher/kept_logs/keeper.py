@@ -27,7 +27,7 @@ AGAIN_SECONDS = 5
 # For attempts whose end is on its way to the main process, and for processes that `pool_grow` adds.
 SPARE_SLOTS = 16
 # A slot is freed when the worker has not known its task so many times in a row.
-ORPHAN_LOOKS = 10
+ORPHAN_CHECKS = 10
 
 
 class LogKeeper:
@@ -115,7 +115,7 @@ class LogKeeper:
         orphans = [slot for slot in held if not slot.raw_label().startswith(known)]
         self._orphans = {slot.began_ns: self._orphans.get(slot.began_ns, 0) + 1 for slot in orphans}
         for slot in orphans:
-            if self._orphans[slot.began_ns] >= ORPHAN_LOOKS:
+            if self._orphans[slot.began_ns] >= ORPHAN_CHECKS:
                 self._saved.pop(slot.began_ns, None)  # What was saved of it stays.
                 slot.free()
 

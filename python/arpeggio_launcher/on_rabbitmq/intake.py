@@ -37,7 +37,7 @@ from .subscriptions import Subscriptions
 # New servers drop a message of a quorum queue after twenty returns.
 MOST_RETURNS = 10
 SURPLUS_SECONDS = 1
-TEND_SECONDS = 0.5
+MAINTENANCE_SECONDS = 0.5
 
 
 class Waiting(NamedTuple):
@@ -82,7 +82,7 @@ class RabbitIntake(Intake):
         start(step, consumer)
         self._subscriptions.consumer = consumer.task_consumer
         consumer.qos = PrefetchCount(consumer.qos, self._subscriptions, self._pod.slots * self._pod.prefetch)
-        consumer.timer.call_after(TEND_SECONDS, self._tend, (self._subscriptions,))
+        consumer.timer.call_after(MAINTENANCE_SECONDS, self._maintain, (self._subscriptions,))
 
     def settle_broken_connection(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         self.held.doubt_acknowledgements()
@@ -217,22 +217,22 @@ class RabbitIntake(Intake):
         job = request._apply_result() if request._apply_result else None
         return self._pod.pool_type == 'prefork' and (job is None or job._job not in job._cache)
 
-    def _tend(self, subscriptions: Subscriptions) -> None:
+    def _maintain(self, subscriptions: Subscriptions) -> None:
         """Repeats itself as long as this connection lives."""
         tasks = subscriptions.consumer
         if self._consumer.task_consumer is not tasks or tasks.channel.connection is None:
             return
-        seconds = TEND_SECONDS
+        seconds = MAINTENANCE_SECONDS
         if not is_shutting_down():
             with contextlib.suppress(*REDIS_ERRORS):
                 self._release_long_tasks()
-                self._look_at_waiting()
+                self._retry_waiting()
                 self._pass_by_waiting(subscriptions)
                 self._listen_if_free(subscriptions)
                 self._give_back_surplus()
                 if self._surplus:
                     seconds = min(seconds, max(0.005, (time.monotonic() - self._surplus[0].since) / 10))
-        self._consumer.timer.call_after(seconds, self._tend, (subscriptions,))
+        self._consumer.timer.call_after(seconds, self._maintain, (subscriptions,))
 
     def _release_long_tasks(self) -> None:
         for request in [*self._in_work(), *self.rate_limits.waiting()]:
@@ -242,7 +242,7 @@ class RabbitIntake(Intake):
                 self.held.release(message)
                 self._released.add(request)
 
-    def _look_at_waiting(self) -> None:
+    def _retry_waiting(self) -> None:
         waiting, self._surplus, self._blocked = self._surplus + self._blocked, [], []
         for request, since in waiting:
             self._take(request, since)

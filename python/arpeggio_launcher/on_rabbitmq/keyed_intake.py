@@ -122,12 +122,12 @@ class KeyedIntake(RabbitIntake):
     def _holds(self, request: Request) -> bool:
         return not request.message.acknowledged if _is_lined(request) else super()._holds(request)
 
-    def _look_at_waiting(self) -> None:
+    def _retry_waiting(self) -> None:
         self._move_to_parking()
-        super()._look_at_waiting()
+        super()._retry_waiting()
         self._start_taking()
         with contextlib.suppress(*REDIS_ERRORS):
-            self._parking.tend(queues_with_lines(self._consumer, self._orders))
+            self._parking.maintain(queues_with_lines(self._consumer, self._orders))
 
     def _start_taking(self) -> None:
         if self._taker is None and queues_with_lines(self._consumer, self._orders):

@@ -24,7 +24,7 @@ from .parking import queues_with_lines
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
 MOST_AT_ONCE = 64
-LOOK_SECONDS = 1
+IDLE_POLL_SECONDS = 1
 # While no bell is watched, or the worker has no room.
 POLL_SECONDS = 0.1
 # A bell wakes all idle workers. One that was woken in vain so often in a row polls once before it watches again.
@@ -61,7 +61,7 @@ class LineTaker:
         self._at_once = 1
         self._wakes = 0
         self._errors = 0
-        self._alarm = Alarm(consumer.hub, self._look)
+        self._alarm = Alarm(consumer.hub, self._poll)
         self._watch = ListWatch(in_flight.client, self._alarm.hub, None, self._hear_bell)
         self._alarm.ring()
 
@@ -85,16 +85,16 @@ class LineTaker:
         self._wakes += 1
         self.ask_soon()
 
-    def _look(self) -> None:
+    def _poll(self) -> None:
         if time.monotonic() >= self._due_at:
             queues = queues_with_lines(self._consumer, self._orders)
             room = Room(0, 0)
             with contextlib.suppress(*REDIS_ERRORS):
                 room = self._room() if queues and self._tasks.on_message else room
             if room.free <= 0:
-                self._alarm.ring_after(POLL_SECONDS if queues else LOOK_SECONDS)
+                self._alarm.ring_after(POLL_SECONDS if queues else IDLE_POLL_SECONDS)
                 return
-            self._due_at = time.monotonic() + LOOK_SECONDS
+            self._due_at = time.monotonic() + IDLE_POLL_SECONDS
             self._take(queues, room)
         self._alarm.ring_after(self._due_at - time.monotonic())
 
@@ -142,7 +142,7 @@ class LineTaker:
         polls = 'rests' in facts or 'leavesSome' in facts or (not messages and self._wakes > MOST_VAIN_WAKES)
         if messages or polls:
             self._wakes = 0
-        waits = [0.0 if 'hasMore' in facts else facts.get('againMs', 1000 * LOOK_SECONDS) / 1000]
+        waits = [0.0 if 'hasMore' in facts else facts.get('againMs', 1000 * IDLE_POLL_SECONDS) / 1000]
         waits += [each['againMs'] / 1000 for each in facts.get('limited', ()) if each['againMs']]
         if min(waits) > 0 and (polls or not self._watch.watch([self._bells + queue for queue in sorted(queues)])):
             waits.append(POLL_SECONDS)

@@ -105,7 +105,7 @@ class Parking:
         finally:
             self._is_at_work = False
 
-    def tend(self, queues: list[str]) -> None:
+    def maintain(self, queues: list[str]) -> None:
         """Listens to those of the queues with rules by key that nobody else parks. Raises `REDIS_ERRORS`."""
         if not (queues or self._listens or self._waiting) or time.monotonic() - self._asked_at < ASK_SECONDS:
             return

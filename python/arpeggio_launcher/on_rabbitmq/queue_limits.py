@@ -29,7 +29,7 @@ class QueueLimits:
             return True
         if time.monotonic() < self._shut_until.get(queue, 0):
             return False
-        answer = self._in_flight.look_at(queue)
+        answer = self._in_flight.check_queue(queue)
         if answer.verdict in (Verdict.SHUT, Verdict.PARK):
             self.mark_shut(queue, answer.again_ms)
             return False

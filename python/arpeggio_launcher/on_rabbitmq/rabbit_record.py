@@ -191,7 +191,7 @@ class RabbitRecord:
     def read_rules(self) -> dict[bytes, bytes]:
         return dict(self._in_flight.client.hgetall(self._in_flight.prefix + shared.QUEUE_RULES_KEY))
 
-    def look_at(self, queue: str) -> Answer:
+    def check_queue(self, queue: str) -> Answer:
         """Whether a task of this queue could begin now."""
         (answer,) = json.loads(self._run(self._take, [{'queue': queue}], []))
         return Answer(Verdict(answer['verdict']), answer.get('againMs', 0))

@@ -28,7 +28,7 @@ class FreeSlots:
         # The timer that counts: for which connection it was set, and when it ends.
         self._timer: tuple[Taker | None, float] = (None, math.inf)
 
-    def read_and_look(self, on_readable: Callable[..., Any], poller: MultiChannelPoller, fileno: int) -> Any:
+    def read_and_set_timer(self, on_readable: Callable[..., Any], poller: MultiChannelPoller, fileno: int) -> Any:
         """For pools with an event loop."""
         try:
             return on_readable(poller, fileno)
@@ -42,10 +42,10 @@ class FreeSlots:
     ) -> Any:
         """For pools without an event loop."""
         taker = self._intake.taker_of(transport.cycle)
-        seconds = self._seconds_until_look(taker) if taker and timeout else None
+        seconds = self._seconds_until_poll(taker) if taker and timeout else None
         return drain_events(transport, connection, timeout=min(seconds, timeout) if seconds and timeout else timeout)
 
-    def _seconds_until_look(self, taker: Taker) -> float | None:
+    def _seconds_until_poll(self, taker: Taker) -> float | None:
         """None if an answer of Redis will wake the worker. While all slots are taken, a tenth of that time."""
         if taker.request or not taker.channel.active_queues:
             self._full_since = None
@@ -61,15 +61,15 @@ class FreeSlots:
         return _tenth_of(now - self._full_since)
 
     def _set_timer(self, taker: Taker) -> None:
-        seconds = self._seconds_until_look(taker)
+        seconds = self._seconds_until_poll(taker)
         if seconds is None:
             return
         ends_at = time.monotonic() + seconds
         if self._timer[0] is not taker or ends_at < self._timer[1]:
             self._timer = (taker, ends_at)
-            taker.hub.call_later(seconds, self._look, taker, ends_at)
+            taker.hub.call_later(seconds, self._on_timer, taker, ends_at)
 
-    def _look(self, taker: Taker, ends_at: float) -> None:
+    def _on_timer(self, taker: Taker, ends_at: float) -> None:
         if self._timer == (taker, ends_at):
             self._timer = (None, math.inf)
             if taker is self._intake.taker:

@@ -23,7 +23,7 @@ from .waiting_acks import WaitingAcks
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
 MOST_AT_ONCE = 64
-LOOK_SECONDS = 1
+IDLE_POLL_SECONDS = 1
 # For lists that no connection watches.
 POLL_SECONDS = 0.1
 # A message wakes all idle workers. One that was woken in vain so often in a row polls once before it watches again.
@@ -140,7 +140,7 @@ class Taker:
         is_watched = not polls and self.watch.watch(self._lists_of(set(request.queues) - set(waits)))
         # What waits by its key is in no list, so nothing wakes the worker when it may begin.
         for_lines = facts.get('againMs', math.inf) / 1000
-        self.due_at = time.monotonic() + min(LOOK_SECONDS if is_watched else POLL_SECONDS, for_lines, *waits.values())
+        self.due_at = time.monotonic() + min(IDLE_POLL_SECONDS if is_watched else POLL_SECONDS, for_lines, *waits.values())
 
     def _lists_of(self, queues: set[str]) -> list[str]:
         """Those that had a message lately come first, then those without a priority."""

@@ -30,7 +30,7 @@ class WaitingAcks:
             self._until = time.monotonic() + MOST_WAIT_SECONDS
         self._tags.append(tag)
         if not self._has_timer:
-            self._look()
+            self._on_timer()
 
     def take_all(self) -> list[str]:
         tags, self._tags = self._tags, []
@@ -40,11 +40,11 @@ class WaitingAcks:
         for tag in self.take_all():
             self._in_flight.forget(tag)
 
-    def _look(self) -> None:
+    def _on_timer(self) -> None:
         """One timer serves many acknowledgements, because each timer costs a turn of the loop."""
         seconds = self._until - time.monotonic()
         self._has_timer = bool(self._tags) and seconds > 0
         if self._has_timer:
-            self._hub.call_later(seconds, self._look)
+            self._hub.call_later(seconds, self._on_timer)
         else:
             self.send_alone()

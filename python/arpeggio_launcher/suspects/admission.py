@@ -31,7 +31,7 @@ from .causes import lost_workers_in, read_cause
 from .isolation import Isolation
 from .losses import PoisonMessage, deaths_in, why_not_run
 
-LOOK_AGAIN_SECONDS = 0.2
+RECHECK_SECONDS = 0.2
 
 
 class NotRun:
@@ -132,7 +132,7 @@ class Admission:
         with contextlib.suppress(*REDIS_ERRORS):
             self.in_flight.mark_waiting(self.intake.tag_of(request))
         if not self.isolation.waiting:
-            worker.consumer.timer.call_after(LOOK_AGAIN_SECONDS, self._try_again, (worker,))
+            worker.consumer.timer.call_after(RECHECK_SECONDS, self._try_again, (worker,))
         self.isolation.waiting.append(request)
 
     def _try_again(self, worker: WorkController) -> None:
