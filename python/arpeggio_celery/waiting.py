@@ -28,7 +28,7 @@ class Waiting(AsyncResult):
         if self.parent and not args and options.get('propagate', True) and options.get('follow_parents', True):
             read_together([self, *self._parents()])
         try:
-            return self._get_in_turns(timeout, *args, **options)
+            return self._get_with_rechecks(timeout, *args, **options)
         except ChordError:
             # With a subscription, Celery raises the failure of the header, unless that was stored after its last check.
             if options.get('follow_parents', True) and self.backend.is_async:
@@ -64,7 +64,7 @@ class Waiting(AsyncResult):
                     raise
                 return
 
-    def _get_in_turns(self, timeout: float | None, *args: Any, **options: Any) -> Any:
+    def _get_with_rechecks(self, timeout: float | None, *args: Any, **options: Any) -> Any:
         """Celery subscribes and reads on two connections. It misses a result between them, and never reads again."""
         until = time.monotonic() + (math.inf if timeout is None else timeout)
         while timeout is None or timeout > RECHECK_SECONDS:

@@ -22,7 +22,7 @@ from .rows import SavedOneOffs, is_switched_off
 from .sender import Sender
 
 # How often the lease is renewed or asked for. A request to stop waits no longer.
-TURN_SECONDS = 0.5
+MAX_TICK_SECONDS = 0.5
 WRAPPED = ('tick', 'populate_heap', 'is_due', 'reserve', 'apply_entry', 'apply_async', 'sync')
 
 
@@ -57,8 +57,8 @@ class GuardedScheduler:
             if not isinstance(error, Superseded):
                 self._sender.on_redis_error(error)
             self._sender.forget()
-            return TURN_SECONDS
-        return max(0, min(self._tick_at - time.monotonic(), TURN_SECONDS))
+            return MAX_TICK_SECONDS
+        return max(0, min(self._tick_at - time.monotonic(), MAX_TICK_SECONDS))
 
     def populate_heap(self, populate: Callable[..., None], *args: Any, **kwargs: Any) -> None:
         self._entries = {entry.name: entry for entry in self._scheduler.schedule.values()}

@@ -89,12 +89,12 @@ class Slots:
     def __init__(self, memory: mmap.mmap) -> None:
         self._memory = memory
         self.count = len(memory) // SLOT_BYTES
-        self._turns = itertools.count()
+        self._counter = itertools.count()
 
     def claim(self, numbers: range, label: bytes, began_ns: int) -> Slot | None:
         """Threads need no lock, because each gets another turn. Processes have different `numbers`."""
         for _ in numbers:
-            at = numbers[next(self._turns) % len(numbers)] * SLOT_BYTES
+            at = numbers[next(self._counter) % len(numbers)] * SLOT_BYTES
             if not NUMBER.unpack_from(self._memory, at)[0]:
                 LABEL.pack_into(self._memory, at + HEAD.size, len(label), label)
                 NUMBER.pack_into(self._memory, at + NUMBER.size, 0)

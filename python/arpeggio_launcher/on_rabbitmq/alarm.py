@@ -62,13 +62,13 @@ class Alarm:
             self._call()
 
     def _loop(self) -> None:
-        turns = self.hub.create_loop()
+        passes = self.hub.create_loop()
         while not self.is_closed:
             try:
-                next(turns)
+                next(passes)
             except Exception as error:  # Celery's own loop notices a broken connection by itself.
                 log(f'a message that waited for its key could not be taken: {error!r}')
-                turns = self.hub.create_loop()
+                passes = self.hub.create_loop()
                 time.sleep(1)
                 self.ring()
         self._close_files()

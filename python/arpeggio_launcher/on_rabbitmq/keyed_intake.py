@@ -44,7 +44,7 @@ class KeyedIntake(RabbitIntake):
         self._parking = Parking(self._in_flight, orders, pod, in_flight.incarnation)
         # A connection gets one when one of its queues has lines.
         self._taker: LineTaker | None = None
-        self._is_turn_of_rabbitmq = False
+        self._is_rabbitmq_next = False
         self._awaits_rabbitmq_until = 0.0
 
     def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
@@ -116,7 +116,7 @@ class KeyedIntake(RabbitIntake):
             self._begin(request)
 
     def _begin(self, request: Request) -> None:
-        self._is_turn_of_rabbitmq, self._awaits_rabbitmq_until = _is_lined(request), 0
+        self._is_rabbitmq_next, self._awaits_rabbitmq_until = _is_lined(request), 0
         super()._begin(request)
 
     def _holds(self, request: Request) -> bool:
@@ -151,17 +151,17 @@ class KeyedIntake(RabbitIntake):
         pod = self._pod
         if self._orders.must_rest() or self._isolation.needs_room() or is_shutting_down():
             return Room(0, 0)
-        if self._is_turn_of_rabbitmq and not self._is_full():
-            self._give_turn_to_rabbitmq()
+        if self._is_rabbitmq_next and not self._is_full():
+            self._yield_to_rabbitmq()
         in_work = self._in_work()
         free = pod.slots - len(in_work) - self.rate_limits.beyond_room(_is_lined)
         if time.monotonic() < self._awaits_rabbitmq_until:
             free = 0
-        elif not (pod.acks_late or self._is_turn_of_rabbitmq or any(map(_is_lined_and_unbegun, in_work))):
+        elif not (pod.acks_late or self._is_rabbitmq_next or any(map(_is_lined_and_unbegun, in_work))):
             free = max(free, 1)  # With early acknowledgements, RabbitMQ keeps the pool's own queue filled.
         return Room(min(free, 1) if self._isolation.running or pod.pool_type == 'solo' else free, len(in_work))
 
-    def _give_turn_to_rabbitmq(self) -> None:
+    def _yield_to_rabbitmq(self) -> None:
         """A worker with long tasks listens only while it has a free slot."""
         if self._surplus:
             self._take(*self._surplus.pop(0))

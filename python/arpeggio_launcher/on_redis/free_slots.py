@@ -17,7 +17,7 @@ from .intake import RedisIntake
 from .taker import Taker
 
 # kombu asks for messages at the start of the loop's next turn.
-NEXT_TURN_SECONDS = 0.001
+NEXT_PASS_SECONDS = 0.001
 
 
 class FreeSlots:
@@ -53,7 +53,7 @@ class FreeSlots:
         now = time.monotonic()
         if not self._intake.is_closed() and taker.channel.qos.can_consume():
             self._full_since = None
-            seconds = max(NEXT_TURN_SECONDS, taker.due_at - now)
+            seconds = max(NEXT_PASS_SECONDS, taker.due_at - now)
             # Only with prefork does the end of a task wake the loop.
             awaits_end = taker.waits_for_room and self._pod.pool_type != 'prefork'
             return min(seconds, _tenth_of(now - taker.last_taken_at)) if awaits_end else seconds

@@ -47,7 +47,7 @@ class HeldMessages:
         self._in_flight = in_flight
         self._head = shared.TAG_START + in_flight.incarnation + ':'
         self._void_key = in_flight.prefix + shared.VOID_KEY + in_flight.incarnation
-        self._worker = {turns: self._worker_input(turns, waits_for_bells) for turns in (False, True)}
+        self._worker = {round_robin: self._worker_input(round_robin, waits_for_bells) for round_robin in (False, True)}
         self._list_tags = in_flight.client.register_script(shared.LIST_TAGS_LUA)
         self._hand_back = in_flight.client.register_script(shared.HAND_BACK_LUA)
         # Of the tags below this number, `InFlightRecord.held` has those that the worker holds. Others are on their way.
@@ -59,14 +59,14 @@ class HeldMessages:
         self._comparing = threading.Lock()
 
     def ask(
-        self, queues: Sequence[str], steps: Sequence[str], most: int, at_work: int, takes_turns: bool, ended: list[str]
+        self, queues: Sequence[str], steps: Sequence[str], most: int, at_work: int, is_round_robin: bool, ended: list[str]
     ) -> list[Any]:
         """Returns what follows the script in the command. `ended`: tags of `InFlightRecord.to_remove` that leave on the way."""
         self.abandon_request()
         self.request = Request(queues, steps, self._known_below, most, at_work, ended)
         in_flight = self._in_flight
         request = json.dumps({**self.request._asdict(), 'nowMs': int(time.time() * 1000)})
-        return [2, in_flight.messages_key, in_flight.index_key, self._worker[takes_turns], request]
+        return [2, in_flight.messages_key, in_flight.index_key, self._worker[is_round_robin], request]
 
     def read(self, request: Request, answer: list[Any]) -> tuple[list[Taken], dict[str, Any]]:
         """Returns the messages, which this worker holds from now on, and the facts of the answer."""
@@ -138,7 +138,7 @@ class HeldMessages:
         numbered = sorted((int(each['number']), each[0], each['queue']) for each in found if each)
         return [(tag, queue) for number, tag, queue in numbered if number < known_below]
 
-    def _worker_input(self, takes_turns: bool, waits_for_bells: bool) -> str:
+    def _worker_input(self, is_round_robin: bool, waits_for_bells: bool) -> str:
         in_flight, prefix = self._in_flight, self._in_flight.prefix
         worker = {
             'tagHead': self._head,
@@ -149,7 +149,7 @@ class HeldMessages:
             'rules': prefix + shared.QUEUE_RULES_KEY,
             'void': self._void_key,
             'enlisting': in_flight.enlisting,
-            'takesTurns': takes_turns,
+            'takesTurns': is_round_robin,
             'mostBytes': MOST_BYTES,
             **({'bells': prefix + shared.BELL_KEY} if waits_for_bells else {}),
         }

@@ -48,7 +48,7 @@ class Taker:
         self._held = held
         self._prefix = in_flight.prefix
         self._steps: list[str] = [self.channel._q_for_pri('', step) for step in self.channel.priority_steps]
-        self._takes_turns = type(self.channel._queue_cycle) is round_robin_cycle
+        self._is_round_robin = type(self.channel._queue_cycle) is round_robin_cycle
         # The script cannot follow an order of the application's own.
         self._is_order_known = type(self.channel._queue_cycle) in (round_robin_cycle, priority_cycle, sorted_cycle)
         self._has_sent_script = False
@@ -62,7 +62,7 @@ class Taker:
     def ask(self, queues: list[str], most: int, at_work: int) -> None:
         most = min(most, self._at_once) if self._is_order_known else 1
         self._has_ended_since_request = False
-        inputs = self._held.ask(queues, self._steps, most, at_work, self._takes_turns, self.acks.take_all())
+        inputs = self._held.ask(queues, self._steps, most, at_work, self._is_round_robin, self.acks.take_all())
         self.request = self._held.request
         script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
         self._has_sent_script = True
