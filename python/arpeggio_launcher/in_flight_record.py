@@ -42,7 +42,7 @@ class InFlightRecord:
         self.messages_key = prefix + shared.BOOK_MESSAGES_KEY + self.name
         self.index_key = prefix + shared.BOOK_INDEX_KEY + self.name
         self.lease_key = prefix + shared.LEASE_KEY + self.incarnation
-        self.rest_key = prefix + shared.REST_KEY + pod.uid
+        self.cordon_key = prefix + shared.REST_KEY + pod.uid
         # Grows with each new connection. The server behind it may know less than the one before.
         self.connections = 0
         _call_on_connection(client, self._count_connection)

@@ -21,12 +21,12 @@ class Intake(ABC):
         self._pod = pod
         self._orders = orders
         self._isolation = isolation
-        self.rate_limits = RateLimits(pod, is_shutting_down, self.make_room)
+        self.rate_limits = RateLimits(pod, is_shutting_down, self.adjust_capacity)
 
     def is_closed(self) -> bool:
         """Whether the worker must not ask for messages now. Some pools would do so while they shut down."""
         is_full = not self.prefetches() and len(state.reserved_requests) >= self._pod.slots
-        return self._orders.must_rest() or self._isolation.needs_room() or is_full or is_shutting_down()
+        return self._orders.is_cordoned() or self._isolation.blocks_intake() or is_full or is_shutting_down()
 
     def prefetches(self) -> bool:
         """A message that waited here for a slot would keep the place of its key, and the next key from its turn."""
@@ -41,7 +41,7 @@ class Intake(ABC):
             self.give_up(request)
         return on_close(consumer)
 
-    def make_room(self, consumer: Consumer, change: int) -> None:
+    def adjust_capacity(self, consumer: Consumer, change: int) -> None:
         """Lets the worker hold one message more, or one less, because of a task that waits for its rate."""
         if change > 0:
             consumer.qos.increment_eventually()

@@ -66,7 +66,7 @@ class Lease:
             self._has_ended = True
 
     def _report(self) -> str:
-        is_resting = self.orders.must_rest() and not self.intake.may_still_receive()
+        is_cordon_complete = self.orders.is_cordoned() and not self.intake.may_still_receive()
         # The books do not hold messages that were acknowledged before their tasks began.
         early = [routing_key_of(each, self.pod) for each in list(state.active_requests) if each.acknowledged]
         report = {
@@ -78,7 +78,7 @@ class Lease:
             'knowsKeys': True,
             'continuesCanvases': True,
             'keyRulesVersion': shared.KEY_RULES_VERSION,
-            'isResting': is_resting,
+            'isResting': is_cordon_complete,
             'early': early,
             'concerns': self.concerns,
         }
@@ -89,7 +89,7 @@ class Lease:
         in_flight, prefix = self.in_flight, self.in_flight.prefix
         ended = list(in_flight.to_remove)
         with in_flight.client.pipeline() as pipe:
-            pipe.pttl(in_flight.rest_key)
+            pipe.pttl(in_flight.cordon_key)
             pipe.exists(prefix + shared.WITHDRAWN_KEY)
             pipe.hgetall(prefix + shared.QUEUE_RULES_KEY)
             pipe.set(in_flight.lease_key, report, px=shared.LEASE_MS)
@@ -97,8 +97,8 @@ class Lease:
             in_flight.register(pipe)
             for tag in ended:
                 in_flight.remove(pipe, tag)
-            rest_ms, has_withdrawn, queue_rules, *_ = pipe.execute()
+            cordon_ms, has_withdrawn, queue_rules, *_ = pipe.execute()
         in_flight.to_remove.difference_update(ended)
         in_flight.held.difference_update(ended)
-        self.orders.update(rest_ms, bool(has_withdrawn), queue_rules)
+        self.orders.update(cordon_ms, bool(has_withdrawn), queue_rules)
         in_flight.early.renew()

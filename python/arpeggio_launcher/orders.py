@@ -11,19 +11,19 @@ class Orders:
         self.queue_rules: dict[str, bytes] = {}
         # Whether messages of cancelled tasks may still wait in a queue.
         self.has_withdrawn = False
-        self._rests_until = 0.0
+        self._cordoned_until = 0.0
 
-    def update(self, rest_ms: int, has_withdrawn: bool, queue_rules: dict[bytes, bytes]) -> None:
+    def update(self, cordon_ms: int, has_withdrawn: bool, queue_rules: dict[bytes, bytes]) -> None:
         self.take_rules(queue_rules)
         self.has_withdrawn = has_withdrawn
-        self._rests_until = time.monotonic() + max(0, rest_ms) / 1000
+        self._cordoned_until = time.monotonic() + max(0, cordon_ms) / 1000
 
     def take_rules(self, queue_rules: dict[bytes, bytes]) -> None:
         self.queue_rules = {queue.decode(): rule for queue, rule in queue_rules.items()}
 
-    def must_rest(self) -> bool:
+    def is_cordoned(self) -> bool:
         """A pod that is about to be removed takes no messages."""
-        return time.monotonic() < self._rests_until
+        return time.monotonic() < self._cordoned_until
 
     def has_key_rules(self, queue: str) -> bool:
         """Whether the queue has `perKey` or `unique`. Only those rules contain a JSON object."""

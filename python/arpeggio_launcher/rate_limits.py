@@ -27,14 +27,14 @@ LARGEST_MULTIPLIER = 1000
 
 class RateLimits:
     def __init__(
-        self, pod: Pod, is_shutting_down: Callable[[], bool], make_room: Callable[[Consumer, int], None]
+        self, pod: Pod, is_shutting_down: Callable[[], bool], adjust_capacity: Callable[[Consumer, int], None]
     ) -> None:
         self._pod = pod
         self._is_shutting_down = is_shutting_down
-        self._make_room = make_room
+        self._adjust_capacity = adjust_capacity
         self._is_on = False
         # For so many waiting tasks the worker takes other messages.
-        self._room = 0
+        self._capacity = 0
         # By the name of the task, in the order of arrival.
         self._lines: dict[str, deque[Request]] = {}
         self._count = 0
@@ -45,7 +45,7 @@ class RateLimits:
         """`multiplier` is the app's own. With it, Celery's worker would hold as many messages as this one may."""
         self._is_on, worker.disable_rate_limits = not worker.disable_rate_limits, True
         prefetch = self._pod.prefetch
-        self._room = self._pod.slots * (max(multiplier or LARGEST_MULTIPLIER, prefetch) + 1 - prefetch)
+        self._capacity = self._pod.slots * (max(multiplier or LARGEST_MULTIPLIER, prefetch) + 1 - prefetch)
 
     def may_begin(self, worker: WorkController, request: Request) -> bool:
         """Takes a token if the task needs one. A revoked or merged task will not run, so it needs none."""
@@ -62,8 +62,8 @@ class RateLimits:
         state.task_ready(request)
         self._waited.add(request)
         self._count += 1
-        if self._count <= self._room:
-            self._make_room(worker.consumer, 1)
+        if self._count <= self._capacity:
+            self._adjust_capacity(worker.consumer, 1)
         name = request.task.name
         line = self._lines.setdefault(name, deque())
         line.append(request)
@@ -76,12 +76,12 @@ class RateLimits:
     def waiting(self) -> list[Request]:
         return [request for line in list(self._lines.values()) for request in list(line)]
 
-    def has_room(self) -> bool:
-        return self._count < self._room
+    def has_capacity(self) -> bool:
+        return self._count < self._capacity
 
-    def beyond_room(self, is_meant: Callable[[Request], bool]) -> int:
+    def beyond_capacity(self, is_meant: Callable[[Request], bool]) -> int:
         """For how many of these waiting tasks the worker takes no other message."""
-        return max(0, sum(map(is_meant, self.waiting())) - self._room) if self._count > self._room else 0
+        return max(0, sum(map(is_meant, self.waiting())) - self._capacity) if self._count > self._capacity else 0
 
     def take_all(self) -> list[Request]:
         """For the end of a connection. The next one has a new prefetch count."""
@@ -106,8 +106,8 @@ class RateLimits:
 
     def _release(self, worker: WorkController, request: Request) -> None:
         self._count -= 1
-        if self._count < self._room:
-            self._make_room(worker.consumer, -1)
+        if self._count < self._capacity:
+            self._adjust_capacity(worker.consumer, -1)
         self._with_token.add(request)
         state.task_reserved(request)
         worker.process_task(request)

@@ -60,12 +60,12 @@ class Batches:
             event = attempt.event
             events.append(event)
             attempt.is_end_written = event['attempt'] != 'Begun'
-            if attempt.traceback and 'error' in event and self._has_room_for_traceback(event):
+            if attempt.traceback and 'error' in event and self._may_add_traceback(event):
                 tracebacks[str(event['id'])] = attempt.traceback
         self._serial += 1
         return {'atMs': at_ms, **self._writer, 'serial': self._serial, 'tracebacks': tracebacks, 'notes': events}
 
-    def _has_room_for_traceback(self, event: dict[str, Any]) -> bool:
+    def _may_add_traceback(self, event: dict[str, Any]) -> bool:
         kind = (event['task'], str(event['error']).partition('(')[0])
         is_full = sum(self._tracebacks.values()) >= shared.MOST_TRACEBACKS
         if is_full or self._tracebacks[kind] >= shared.MOST_TRACEBACKS_OF_KIND:

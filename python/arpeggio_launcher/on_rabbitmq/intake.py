@@ -99,7 +99,7 @@ class RabbitIntake(Intake):
                 state.task_reserved(request)
         return closed
 
-    def make_room(self, consumer: Consumer, change: int) -> None:
+    def adjust_capacity(self, consumer: Consumer, change: int) -> None:
         """See `_pass_by_waiting`. A new subscription for each such task would bring a whole prefetch count each."""
 
     def give_up(self, request: Request) -> None:
@@ -140,7 +140,7 @@ class RabbitIntake(Intake):
 
     def compare_record(self) -> None:
         self._in_flight.compare()
-        if self._orders.must_rest():
+        if self._orders.is_cordoned():
             self._in_flight.end_batching()
 
     def end(self) -> None:
@@ -249,18 +249,18 @@ class RabbitIntake(Intake):
 
     def _pass_by_waiting(self, subscriptions: Subscriptions) -> None:
         """Tasks that wait for their rate use up the prefetch count of their subscription, but not that of the next."""
-        if self.rate_limits.has_room():
+        if self.rate_limits.has_capacity():
             for queue in filter(None, {subscriptions.queue_of(each.message) for each in self.rate_limits.waiting()}):
                 subscriptions.leave(queue)
 
     def _listen_if_free(self, subscriptions: Subscriptions) -> None:
-        is_full, must_rest = self._is_full(), self._orders.must_rest()
+        is_full, is_cordoned = self._is_full(), self._orders.is_cordoned()
         if subscriptions.is_stopped:
-            if not must_rest and not is_full:
+            if not is_cordoned and not is_full:
                 subscriptions.listen()
             return
         has_old_surplus = any(time.monotonic() - since >= SURPLUS_SECONDS for _, since in self._surplus)
-        if must_rest or (is_full and (has_old_surplus or len(self._released) > 0)):
+        if is_cordoned or (is_full and (has_old_surplus or len(self._released) > 0)):
             subscriptions.stop()
         else:
             subscriptions.listen()

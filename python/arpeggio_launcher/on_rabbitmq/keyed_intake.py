@@ -25,7 +25,7 @@ from ..redis_errors import REDIS_ERRORS
 from ..suspects.isolation import Isolation
 from ..unreadable.screening import Screening
 from .intake import RabbitIntake
-from .line_taker import LineTaker, Room
+from .line_taker import LineTaker, Capacity
 from .lined_messages import LinedMessage, LinedMessages
 from .parking import Parking, queues_with_lines
 
@@ -131,7 +131,7 @@ class KeyedIntake(RabbitIntake):
 
     def _start_taking(self) -> None:
         if self._taker is None and queues_with_lines(self._consumer, self._orders):
-            self._taker = LineTaker(self._consumer, self._own_in_flight, self._lined, self._orders, self._room)
+            self._taker = LineTaker(self._consumer, self._own_in_flight, self._lined, self._orders, self._capacity)
 
     def _stop_taking(self) -> None:
         taker, self._taker = self._taker, None
@@ -146,20 +146,20 @@ class KeyedIntake(RabbitIntake):
                 state.task_ready(each.request)
                 self._parking.add(each.request.message)
 
-    def _room(self) -> Room:
+    def _capacity(self) -> Capacity:
         """Raises `REDIS_ERRORS`."""
         pod = self._pod
-        if self._orders.must_rest() or self._isolation.needs_room() or is_shutting_down():
-            return Room(0, 0)
+        if self._orders.is_cordoned() or self._isolation.blocks_intake() or is_shutting_down():
+            return Capacity(0, 0)
         if self._is_rabbitmq_next and not self._is_full():
             self._yield_to_rabbitmq()
         in_work = self._in_work()
-        free = pod.slots - len(in_work) - self.rate_limits.beyond_room(_is_lined)
+        free = pod.slots - len(in_work) - self.rate_limits.beyond_capacity(_is_lined)
         if time.monotonic() < self._awaits_rabbitmq_until:
             free = 0
         elif not (pod.acks_late or self._is_rabbitmq_next or any(map(_is_lined_and_unbegun, in_work))):
             free = max(free, 1)  # With early acknowledgements, RabbitMQ keeps the pool's own queue filled.
-        return Room(min(free, 1) if self._isolation.running or pod.pool_type == 'solo' else free, len(in_work))
+        return Capacity(min(free, 1) if self._isolation.running or pod.pool_type == 'solo' else free, len(in_work))
 
     def _yield_to_rabbitmq(self) -> None:
         """A worker with long tasks listens only while it has a free slot."""

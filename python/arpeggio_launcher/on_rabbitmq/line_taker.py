@@ -31,7 +31,7 @@ POLL_SECONDS = 0.1
 MOST_VAIN_WAKES = 3
 
 
-class Room(NamedTuple):
+class Capacity(NamedTuple):
     free: int
     at_work: int
 
@@ -45,13 +45,13 @@ class LineTaker:
         in_flight: InFlightRecord,
         messages: LinedMessages,
         orders: Orders,
-        room: Callable[[], Room],
+        capacity: Callable[[], Capacity],
     ) -> None:
         self._tasks = consumer.task_consumer
         self._messages = messages
         self._orders = orders
         self._consumer = consumer
-        self._room = room
+        self._capacity = capacity
         self._bells = in_flight.prefix + BELL_KEY
         pool = in_flight.client.connection_pool
         # Without a client, which might repeat a request whose answer was lost, and overwrite its tags.
@@ -88,23 +88,23 @@ class LineTaker:
     def _poll(self) -> None:
         if time.monotonic() >= self._due_at:
             queues = queues_with_lines(self._consumer, self._orders)
-            room = Room(0, 0)
+            capacity = Capacity(0, 0)
             with contextlib.suppress(*REDIS_ERRORS):
-                room = self._room() if queues and self._tasks.on_message else room
-            if room.free <= 0:
+                capacity = self._capacity() if queues and self._tasks.on_message else capacity
+            if capacity.free <= 0:
                 self._alarm.ring_after(POLL_SECONDS if queues else IDLE_POLL_SECONDS)
                 return
             self._due_at = time.monotonic() + IDLE_POLL_SECONDS
-            self._take(queues, room)
+            self._take(queues, capacity)
         self._alarm.ring_after(self._due_at - time.monotonic())
 
-    def _take(self, queues: list[str], room: Room) -> None:
+    def _take(self, queues: list[str], capacity: Capacity) -> None:
         weights = {queue: self._orders.weight_of(queue) for queue in queues}
         # The queue that comes first is served first. Those with a higher weight come first more often.
         queues = sorted(queues, key=lambda queue: -(random.random() ** (1 / weights[queue])))
-        most = min(room.free, self._at_once) if len(set(weights.values())) == 1 else 1
+        most = min(capacity.free, self._at_once) if len(set(weights.values())) == 1 else 1
         try:
-            messages, facts = self._ask(queues, most, room.at_work)
+            messages, facts = self._ask(queues, most, capacity.at_work)
         except REDIS_ERRORS as error:
             self._errors += 1
             if self._errors == 1:

@@ -55,7 +55,7 @@ class FreeSlots:
             self._full_since = None
             seconds = max(NEXT_PASS_SECONDS, taker.due_at - now)
             # Only with prefork does the end of a task wake the loop.
-            awaits_end = taker.waits_for_room and self._pod.pool_type != 'prefork'
+            awaits_end = taker.waits_for_capacity and self._pod.pool_type != 'prefork'
             return min(seconds, _tenth_of(now - taker.last_taken_at)) if awaits_end else seconds
         self._full_since = self._full_since or now
         return _tenth_of(now - self._full_since)

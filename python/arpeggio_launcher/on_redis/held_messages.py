@@ -144,7 +144,7 @@ class HeldMessages:
             'tagHead': self._head,
             'lists': prefix,
             'marks': prefix + shared.WITHDRAWN_KEY,
-            'rest': in_flight.rest_key,
+            'rest': in_flight.cordon_key,
             'deaths': prefix + shared.DEATHS_KEY,
             'rules': prefix + shared.QUEUE_RULES_KEY,
             'void': self._void_key,

@@ -43,7 +43,7 @@ class Taker:
         # By the monotonic clock, when the next request is due.
         self.due_at = 0.0
         # Whether the end of a task may let this worker take a message that it cannot have now.
-        self.waits_for_room = False
+        self.waits_for_capacity = False
         self.last_taken_at = 0.0
         self._held = held
         self._prefix = in_flight.prefix
@@ -100,7 +100,7 @@ class Taker:
     def on_task_ended(self) -> None:
         """A queue or a key that `maxInFlight` has shut may have a place now, or this worker room for a suspect."""
         self._has_ended_since_request = True
-        if self.waits_for_room:
+        if self.waits_for_capacity:
             self.due_at = 0
 
     def _deliver_all(
@@ -130,8 +130,8 @@ class Taker:
         self._vain_wakes = 0 if messages else self._vain_wakes + is_vain
         self._at_once = min(2 * self._at_once, MOST_AT_ONCE) if 'hasMore' in facts else 1
         shut = [each for each in facts.get('limited', ()) if each['hasMessages'] and not each['count']]
-        self.waits_for_room = bool(shut) or 'leavesSome' in facts or 'againMs' in facts
-        if 'hasMore' in facts or facts.get('againMs') == 0 or (self.waits_for_room and self._has_ended_since_request):
+        self.waits_for_capacity = bool(shut) or 'leavesSome' in facts or 'againMs' in facts
+        if 'hasMore' in facts or facts.get('againMs') == 0 or (self.waits_for_capacity and self._has_ended_since_request):
             self.due_at = 0
             return
         waits = {each['queue']: each['againMs'] / 1000 for each in shut}

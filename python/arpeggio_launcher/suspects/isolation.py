@@ -35,7 +35,7 @@ class Isolation:
     def most_at_once(self, without_suspects: float) -> float:
         return min([without_suspects, *(suspicion.at_once for suspicion in self.running.values())])
 
-    def needs_room(self) -> bool:
+    def blocks_intake(self) -> bool:
         if self.waiting:
             return True
         return bool(self.running) and len(state.reserved_requests) >= self.most_at_once(float('inf'))
