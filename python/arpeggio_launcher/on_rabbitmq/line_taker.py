@@ -18,7 +18,7 @@ from ..orders import Orders
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import BELL_KEY, TAKE_FROM_REDIS_LUA
-from .alarm import Alarm
+from .loop_waker import LoopWaker
 from .lined_messages import LinedMessages
 from .parking import queues_with_lines
 
@@ -52,7 +52,7 @@ class LineTaker:
         self._orders = orders
         self._consumer = consumer
         self._capacity = capacity
-        self._bells = in_flight.prefix + BELL_KEY
+        self._wake_list_prefix = in_flight.prefix + BELL_KEY
         pool = in_flight.client.connection_pool
         # Without a client, which might repeat a request whose answer was lost, and overwrite its tags.
         self._connection = pool.connection_class(**pool.connection_kwargs)
@@ -61,27 +61,27 @@ class LineTaker:
         self._at_once = 1
         self._wakes = 0
         self._errors = 0
-        self._alarm = Alarm(consumer.hub, self._poll)
-        self._watch = ListWatch(in_flight.client, self._alarm.hub, None, self._hear_bell)
-        self._alarm.ring()
+        self._waker = LoopWaker(consumer.hub, self._poll)
+        self._watch = ListWatch(in_flight.client, self._waker.hub, None, self._on_wake_up)
+        self._waker.wake()
 
     def ask_soon(self) -> None:
         """For any thread."""
         self._due_at = 0
-        self._alarm.ring()
+        self._waker.wake()
 
     def on_free_slot(self) -> None:
         """For any thread."""
         if time.monotonic() >= self._due_at:
-            self._alarm.ring()
+            self._waker.wake()
 
     def close(self) -> None:
-        self._alarm.close()
+        self._waker.close()
         self._watch.close()
         if not self._messages.held.request:  # Otherwise a greenlet waits for the answer, and ends the connection.
             self._connection.disconnect()
 
-    def _hear_bell(self) -> None:
+    def _on_wake_up(self) -> None:
         self._wakes += 1
         self.ask_soon()
 
@@ -92,11 +92,11 @@ class LineTaker:
             with contextlib.suppress(*REDIS_ERRORS):
                 capacity = self._capacity() if queues and self._tasks.on_message else capacity
             if capacity.free <= 0:
-                self._alarm.ring_after(POLL_SECONDS if queues else IDLE_POLL_SECONDS)
+                self._waker.wake_after(POLL_SECONDS if queues else IDLE_POLL_SECONDS)
                 return
             self._due_at = time.monotonic() + IDLE_POLL_SECONDS
             self._take(queues, capacity)
-        self._alarm.ring_after(self._due_at - time.monotonic())
+        self._waker.wake_after(self._due_at - time.monotonic())
 
     def _take(self, queues: list[str], capacity: Capacity) -> None:
         weights = {queue: self._orders.weight_of(queue) for queue in queues}
@@ -113,7 +113,7 @@ class LineTaker:
                 log(f'tasks wait, because the Redis of the results does not answer: {error}')
             return
         self._errors = 0
-        if not self._alarm.is_closed:
+        if not self._waker.is_closed:
             self._plan(queues, messages, facts)
         self._deliver(messages)
 
@@ -144,17 +144,17 @@ class LineTaker:
             self._wakes = 0
         waits = [0.0 if 'hasMore' in facts else facts.get('againMs', 1000 * IDLE_POLL_SECONDS) / 1000]
         waits += [each['againMs'] / 1000 for each in facts.get('limited', ()) if each['againMs']]
-        if min(waits) > 0 and (polls or not self._watch.watch([self._bells + queue for queue in sorted(queues)])):
+        if min(waits) > 0 and (polls or not self._watch.watch([self._wake_list_prefix + queue for queue in sorted(queues)])):
             waits.append(POLL_SECONDS)
         self._due_at = min(self._due_at, time.monotonic() + min(waits))
 
     def _deliver(self, messages: list[Taken]) -> None:
         left = list(messages)
         try:
-            while left and not self._alarm.is_closed:
+            while left and not self._waker.is_closed:
                 self._messages.deliver(left.pop(0), self._tasks)
         finally:
             if left:
                 self._messages.held.give_up(each.tag for each in left)
-            if self._alarm.is_closed:
+            if self._waker.is_closed:
                 self._connection.disconnect()

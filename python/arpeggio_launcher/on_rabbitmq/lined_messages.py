@@ -70,7 +70,7 @@ class LinedMessages:
         self, in_flight: InFlightRecord, calls: RabbitRecord, screening: Screening, done_seconds: int, on_settled: Callable[[], None]
     ) -> None:
         """`on_settled` is called when a message has left, so that the next one of its key may begin."""
-        self.held = HeldMessages(in_flight, waits_for_bells=True)
+        self.held = HeldMessages(in_flight, uses_wake_lists=True)
         self._on_settled = on_settled
         self._in_flight = in_flight
         self._calls = calls

@@ -41,13 +41,13 @@ class Taken(NamedTuple):
 class HeldMessages:
     """The thread of Celery's consumer asks and reads. Any thread may give up and compare."""
 
-    def __init__(self, in_flight: InFlightRecord, waits_for_bells: bool = False) -> None:
+    def __init__(self, in_flight: InFlightRecord, uses_wake_lists: bool = False) -> None:
         # The request whose answer has not been read.
         self.request: Request | None = None
         self._in_flight = in_flight
         self._head = shared.TAG_START + in_flight.incarnation + ':'
         self._void_key = in_flight.prefix + shared.VOID_KEY + in_flight.incarnation
-        self._worker = {round_robin: self._worker_input(round_robin, waits_for_bells) for round_robin in (False, True)}
+        self._worker = {round_robin: self._worker_input(round_robin, uses_wake_lists) for round_robin in (False, True)}
         self._list_tags = in_flight.client.register_script(shared.LIST_TAGS_LUA)
         self._hand_back = in_flight.client.register_script(shared.HAND_BACK_LUA)
         # Of the tags below this number, `InFlightRecord.held` has those that the worker holds. Others are on their way.
@@ -138,7 +138,7 @@ class HeldMessages:
         numbered = sorted((int(each['number']), each[0], each['queue']) for each in found if each)
         return [(tag, queue) for number, tag, queue in numbered if number < known_below]
 
-    def _worker_input(self, is_round_robin: bool, waits_for_bells: bool) -> str:
+    def _worker_input(self, is_round_robin: bool, uses_wake_lists: bool) -> str:
         in_flight, prefix = self._in_flight, self._in_flight.prefix
         worker = {
             'tagHead': self._head,
@@ -151,7 +151,7 @@ class HeldMessages:
             'enlisting': in_flight.enlisting,
             'takesTurns': is_round_robin,
             'mostBytes': MOST_BYTES,
-            **({'bells': prefix + shared.BELL_KEY} if waits_for_bells else {}),
+            **({'bells': prefix + shared.BELL_KEY} if uses_wake_lists else {}),
         }
         return json.dumps(worker, separators=(',', ':'))
 

@@ -17,12 +17,12 @@ from kombu.asynchronous import Hub
 from ..pod_status import log
 
 
-class Alarm:
+class LoopWaker:
     def __init__(self, hub: Hub | None, call: Callable[[], None]) -> None:
         self.hub = hub or Hub()
         self.is_closed = False
         self._call = call
-        self._rings_at = math.inf
+        self._wakes_at = math.inf
         self._has_own_loop = hub is None
         self._reader, self._writer = socket.socketpair()
         self._writer.setblocking(False)
@@ -30,31 +30,31 @@ class Alarm:
         if self._has_own_loop:
             threading.Thread(target=self._loop, daemon=True).start()
 
-    def ring(self) -> None:
+    def wake(self) -> None:
         """The loop serves its other files in between, however often this is called."""
         with contextlib.suppress(OSError):  # It rings already, or is closed.
             self._writer.send(b'.')
 
-    def ring_after(self, seconds: float) -> None:
+    def wake_after(self, seconds: float) -> None:
         """Only for the loop's own thread. An earlier time that is set already stands for this one."""
         at = time.monotonic() + seconds
         if seconds <= 0:
-            self.ring()
-        elif at < self._rings_at:
-            self._rings_at = at
-            self.hub.call_later(seconds, self._ring_in_time, at)
+            self.wake()
+        elif at < self._wakes_at:
+            self._wakes_at = at
+            self.hub.call_later(seconds, self._wake_on_timer, at)
 
     def close(self) -> None:
         self.is_closed = True
         if self._has_own_loop:
-            self.ring()
+            self.wake()
         else:
             self._close_files()
 
-    def _ring_in_time(self, at: float) -> None:
-        if at == self._rings_at:
-            self._rings_at = math.inf
-            self.ring()
+    def _wake_on_timer(self, at: float) -> None:
+        if at == self._wakes_at:
+            self._wakes_at = math.inf
+            self.wake()
 
     def _read(self) -> None:
         self._reader.recv(4096)
@@ -70,7 +70,7 @@ class Alarm:
                 log(f'a message that waited for its key could not be taken: {error!r}')
                 passes = self.hub.create_loop()
                 time.sleep(1)
-                self.ring()
+                self.wake()
         self._close_files()
         self.hub.close()
 
