@@ -6,7 +6,7 @@ does not start, and its pool names it (`CeleryUnsupported`).
 
 Some attributes of single objects are replaced as well:
 - of each task `run` (`task_wrappers.py`), and its own `__call__` and `before_start` (`stand_ins/around_tasks.py`,
-  `unique/survivors.py`, `sent_canvases/step_endings.py`)
+  `unique/primary_calls.py`, `sent_canvases/step_endings.py`)
 - `store_result` of an app's own result store, and `run` of `celery.accumulate` (`second_result_store.py`)
 - of the consumer `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and `timer` while the handler of a task is made
   (`eta_schedule/early_messages.py`)
@@ -56,8 +56,8 @@ from .result_store import (
 from .running_tasks import keep_running_jobs
 from .sentinel_failover import SentinelFailover
 from .step_replacements import replacements_for_steps
-from .unique.merged_calls import end_merged_calls, name_survivor
-from .unique.survivors import record_own_end
+from .unique.merged_calls import end_merged_calls, add_primary_id
+from .unique.primary_calls import record_own_end
 from .worker_parts import WorkerParts
 
 
@@ -110,16 +110,16 @@ def _for_the_record_of_attempts(parts: WorkerParts) -> Iterator[Replacement]:
 
 
 def _for_unique_tasks(parts: WorkerParts) -> Iterator[Replacement]:
-    yield wrap('celery.app.trace:TraceInfo.handle_failure', parts.survivors.report_raised)
-    yield wrap('celery.app.trace:TraceInfo.handle_ignore', parts.survivors.report_ignored)
-    yield wrap('celery.worker.consumer:Consumer.on_unknown_task', parts.survivors.report_unknown)
+    yield wrap('celery.app.trace:TraceInfo.handle_failure', parts.primary_calls.report_raised)
+    yield wrap('celery.app.trace:TraceInfo.handle_ignore', parts.primary_calls.report_ignored)
+    yield wrap('celery.worker.consumer:Consumer.on_unknown_task', parts.primary_calls.report_unknown)
     yield wrap('celery.app.task:Task.update_state', record_own_end)
-    yield wrap('celery.app.task:Task.replace', parts.survivors.follow_replacement)
-    yield wrap('celery.backends.base:Backend.chord_error_from_stack', parts.survivors.report_failed_chord)
-    yield wrap('celery.backends.base:Backend._get_result_meta', name_survivor)
-    yield wrap('celery.worker.request:Request.on_accepted', parts.survivors.watcher.on_start)
-    yield wrap('kombu.pidbox:Node.handle', parts.survivors.watcher.handle_command)
-    end_merged = functools.partial(end_merged_calls, parts.survivors, parts.canvas_steps)
+    yield wrap('celery.app.task:Task.replace', parts.primary_calls.follow_replacement)
+    yield wrap('celery.backends.base:Backend.chord_error_from_stack', parts.primary_calls.report_failed_chord)
+    yield wrap('celery.backends.base:Backend._get_result_meta', add_primary_id)
+    yield wrap('celery.worker.request:Request.on_accepted', parts.primary_calls.watcher.on_start)
+    yield wrap('kombu.pidbox:Node.handle', parts.primary_calls.watcher.handle_command)
+    end_merged = functools.partial(end_merged_calls, parts.primary_calls, parts.canvas_steps)
     yield wrap('celery.app.trace:build_tracer', end_merged)
     yield wrap('celery.worker.consumer.consumer:build_tracer', end_merged)
     yield rely_on('celery.app.trace:trace_ok_t')

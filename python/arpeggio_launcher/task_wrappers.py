@@ -12,7 +12,7 @@ from .worker_parts import WorkerParts
 
 
 def wrap_tasks(parts: WorkerParts, app: Celery) -> None:
-    parts.survivors.watch_all_tasks(app)
+    parts.primary_calls.watch_all_tasks(app)
     let_tasks_be_steps(app, parts.values, kept_in(parts.servers.connect_to_results(), parts.servers.results_prefix))
     if parts.second_store:
         parts.second_store.copy_on_request(app)

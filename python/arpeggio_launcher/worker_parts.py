@@ -38,7 +38,7 @@ from .servers import Servers
 from .shared_with_operator import VOLUME_PATH
 from .suspects.admission import Admission
 from .suspects.isolation import Isolation
-from .unique.survivors import Survivors
+from .unique.primary_calls import PrimaryCalls
 from .unreadable.screening import Screening
 from .work_done import WorkDone
 
@@ -54,9 +54,9 @@ class WorkerParts:
         self.locked_out = LockedOut()
         self.work = WorkDone()
         self.values = _value_store_of(pod)
-        self.survivors = Survivors(in_flight)
+        self.primary_calls = PrimaryCalls(in_flight)
         self.canvas_steps = StepEndings(Claims(servers.connect_to_results(), servers.results_prefix))
-        self.screening = Screening(in_flight, self.survivors, self.canvas_steps)
+        self.screening = Screening(in_flight, self.primary_calls, self.canvas_steps)
         self.failed_messages = FailedMessages(in_flight)
         self.sending = PatientSending(in_flight, servers.broker_url, pod.options.get('leaveSeconds'))
         self.prepared = PreparedSending(self.sending, None if servers.is_rabbitmq else in_flight.client)
@@ -78,13 +78,13 @@ class WorkerParts:
             self.work,
             self.logs,
             in_flight.early,
-            self.survivors,
+            self.primary_calls,
             self.canvas_steps,
         )
         self.requests = RequestHook(conclusion, guard.on_request)
         self.withdrawals = Withdrawals(in_flight, orders)
         self.admission = Admission(
-            pod.slots, in_flight, self.withdrawals, self.intake, isolation, self.requests, self.attempts, self.survivors
+            pod.slots, in_flight, self.withdrawals, self.intake, isolation, self.requests, self.attempts, self.primary_calls
         )
         self.schedule = Schedule(in_flight, pod.queues)
         self.entries = (

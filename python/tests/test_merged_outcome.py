@@ -5,7 +5,7 @@ from celery import Celery
 from kombu.exceptions import DecodeError
 
 from arpeggio_launcher.shared_with_operator import MOST_MERGED_RESULT_BYTES
-from arpeggio_launcher.unique.outcome import NotShared, Outcome, Unencodable, outcome_in, survivor_of, text_of
+from arpeggio_launcher.unique.outcome import NotShared, Outcome, Unencodable, outcome_in, primary_of, text_of
 
 PICKLES = {'result_serializer': 'pickle', 'accept_content': ['json', 'pickle']}
 PICKLES_ONLY_RESULTS = {'result_serializer': 'pickle', 'result_accept_content': ['pickle']}
@@ -88,4 +88,4 @@ def test_an_exception_that_this_worker_lacks_is_stored_under_its_name(module, na
 def test_an_unreadable_outcome_names_its_header(text):
     with pytest.raises(DecodeError, match='arpeggio_merged'):
         outcome_in(text, task_with())
-    assert survivor_of({'arpeggio_merged': text}) in (None, 'one')
+    assert primary_of({'arpeggio_merged': text}) in (None, 'one')

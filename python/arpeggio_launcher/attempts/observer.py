@@ -12,7 +12,7 @@ from kombu.message import Message
 from ..endings.ending import Ending
 from ..message_origin import origin_of
 from ..shared_with_operator import MOST_ERROR_CHARACTERS
-from ..unique.outcome import survivor_of
+from ..unique.outcome import primary_of
 from ..unknown_task import unknown_task_in
 from .record import Attempt, Record
 from .step_ids import replaced_step_of, step_id_of
@@ -66,9 +66,9 @@ class AttemptObserver:
             event = self._first_event(request.id, request.name, self._intake.queue_of(request), request.request_dict)
             if request.eta:
                 event['dueAtMs'] = int(request.eta.timestamp() * 1000)
-            survivor = survivor_of(request.request_dict)
-            if survivor:
-                event['mergedInto'] = survivor
+            primary_id = primary_of(request.request_dict)
+            if primary_id:
+                event['mergedInto'] = primary_id
             request.arpeggio_attempt = Attempt(
                 event, step_id_of(request.id, request.request_dict), replaced_step_of(request)
             )

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from ..intake import Intake
     from ..kept_logs.keeper import LogKeeper
     from ..sent_canvases.step_endings import StepEndings
-    from ..unique.survivors import Survivors
+    from ..unique.primary_calls import PrimaryCalls
     from ..work_done import WorkDone
     from .requeues import Requeues
 
@@ -41,7 +41,7 @@ class Conclusion:
     work: WorkDone
     logs: LogKeeper | None = None
     early: EarlyAckPermits | None = None
-    survivors: Survivors | None = None
+    primary_calls: PrimaryCalls | None = None
     canvas_steps: StepEndings | None = None
     kills: MemoryKills = field(default_factory=MemoryKills)
 
@@ -54,8 +54,8 @@ class Conclusion:
         """Before Celery hears of the end, and forgets that the task ran."""
         unsettled_requests.add(request)
         self.work.count_end(request)
-        if self.survivors:
-            self.survivors.report_if_final(request, ending)
+        if self.primary_calls:
+            self.primary_calls.report_if_final(request, ending)
         if self.canvas_steps:
             self.canvas_steps.claim_if_stopped(request, ending)
 
@@ -66,7 +66,7 @@ class Conclusion:
         except Exception as trouble:
             log(f'the failure of {request.name}[{request.id}] could not be stored: {trouble!r}')
         try:
-            self._report_survivor(request, ending)
+            self._report_primary(request, ending)
             if ending.has_failed() and not is_merged(request):
                 self.failed_messages.keep(request, ending)
             self._settle(request, ending)
@@ -83,9 +83,9 @@ class Conclusion:
         if request in state.reserved_requests or request in state.active_requests:
             state.task_ready(request)
 
-    def _report_survivor(self, request: Request, ending: Ending) -> None:
-        if self.survivors:
-            self.survivors.report_end(request, ending)
+    def _report_primary(self, request: Request, ending: Ending) -> None:
+        if self.primary_calls:
+            self.primary_calls.report_end(request, ending)
 
     def _release_permit(self, request: Request) -> None:
         if self.early and self.early.running and self.intake.tag_of(request) in self.early.running:
@@ -119,7 +119,7 @@ class Conclusion:
                 ending.error = PoisonMessage(ending.why_given_up)
         ending.state, ending.settlement = 'Raised', Settlement.ACKNOWLEDGE
         ending.details = {'error': brief(ending.error)}
-        self._report_survivor(request, ending)
+        self._report_primary(request, ending)
         _report_failure(request, ending)
 
     def _settle(self, request: Request, ending: Ending) -> None:

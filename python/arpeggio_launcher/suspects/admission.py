@@ -26,7 +26,7 @@ from ..endings.request_hook import RequestHook
 from ..intake import Intake
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
-from ..unique.survivors import Survivors
+from ..unique.primary_calls import PrimaryCalls
 from .causes import lost_workers_in, read_cause
 from .isolation import Isolation
 from .losses import PoisonMessage, deaths_in, why_not_run
@@ -50,7 +50,7 @@ class Admission:
     isolation: Isolation
     requests: RequestHook
     attempts: AttemptObserver
-    survivors: Survivors
+    primary_calls: PrimaryCalls
     _unused_slots: int = 0
 
     def admit(self, process_task: Callable[..., Any], worker: WorkController, request: Request) -> Any:
@@ -158,9 +158,9 @@ class Admission:
         backend, ending = request.task.backend, Ending('Raised', {'error': brief(error)}, error)
         if is_poison:
             self._keep_dead_letter(request, error)
-            self.survivors.report_end(request, ending)
+            self.primary_calls.report_end(request, ending)
         else:  # Its Workflow decides what follows, which says nothing about an equal call.
-            self.survivors.report_dropped(request.request_dict)
+            self.primary_calls.report_dropped(request.request_dict)
         backend.mark_as_failure(request.id, error, request=request._context, store_result=request.store_errors)
         request.acknowledge()
         state.task_ready(request)

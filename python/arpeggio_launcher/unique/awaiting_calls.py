@@ -31,8 +31,8 @@ def is_awaited(fields: Any) -> bool:
 def awaiting_calls_of(fields: Any) -> list[AwaitingCall]:
     """The outermost call first."""
     calls, header, task_id = replaced_calls_of(fields), fields.get(UNIQUE_HEADER), fields.get('id')
-    is_survivor = isinstance(header, str) and all(call[:2] != (header, task_id) for call in calls)
-    return [*calls, AwaitingCall(header, task_id, LAST)] if is_survivor else calls
+    is_primary = isinstance(header, str) and all(call[:2] != (header, task_id) for call in calls)
+    return [*calls, AwaitingCall(header, task_id, LAST)] if is_primary else calls
 
 
 def replaced_calls_of(fields: Any) -> list[AwaitingCall]:

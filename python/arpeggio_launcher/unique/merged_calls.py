@@ -30,7 +30,7 @@ from .outcome import NOT_SHARED_BASES, Outcome, OutcomeNotShared, outcome_in
 
 if TYPE_CHECKING:
     from ..sent_canvases.step_endings import StepEndings
-    from .survivors import Survivors
+    from .primary_calls import PrimaryCalls
 
 
 class MergedFailure(Exception):
@@ -41,7 +41,7 @@ class MergedFailure(Exception):
 
 
 def end_merged_calls(
-    survivors: Survivors,
+    primary_calls: PrimaryCalls,
     steps: StepEndings,
     build: Callable[..., Any],
     name: str,
@@ -56,12 +56,12 @@ def end_merged_calls(
         if not request or MERGED_HEADER not in request:
             return trace_task(uuid, args, kwargs, request)
         context = Context(request, args=args, kwargs=kwargs, called_directly=False)
-        return _trace_merged(survivors, steps, task, context)
+        return _trace_merged(primary_calls, steps, task, context)
 
     return trace_unless_merged
 
 
-def name_survivor(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+def add_primary_id(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
     """Adds the id of its survivor to the result of a merged call."""
     meta, request = get_meta(*args, **kwargs), kwargs.get('request')
     into = getattr(request, 'arpeggio_merged_into', None)
@@ -73,7 +73,7 @@ def name_survivor(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> An
     return {**meta, MERGED_INTO_FIELD: into}
 
 
-def _trace_merged(survivors: Survivors, steps: StepEndings, task: Task, request: Context) -> Any:
+def _trace_merged(primary_calls: PrimaryCalls, steps: StepEndings, task: Task, request: Context) -> Any:
     began = time.monotonic()
     try:
         outcome = outcome_in(request.get(MERGED_HEADER), task, bool(request.get(BINARY_HEADER)))
@@ -87,7 +87,7 @@ def _trace_merged(survivors: Survivors, steps: StepEndings, task: Task, request:
         signals.task_prerun.send(**about)
         task.app.loader.on_task_init(request.id, task)
         # The merged call may be a task in the replacement of another unique call.
-        survivors.report(task, request, None if outcome.status == states.REVOKED else outcome)
+        primary_calls.report(task, request, None if outcome.status == states.REVOKED else outcome)
         outcome = _end(steps, task, request, outcome)
     finally:
         signals.task_postrun.send(**about, retval=outcome.result, state=outcome.status)

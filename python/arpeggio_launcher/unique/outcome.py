@@ -98,7 +98,7 @@ def outcome_in(text: Any, task: Task, is_binary_step: bool = False) -> Outcome:
         raise DecodeError(f'the outcome in the header {MERGED_HEADER} cannot be read: {error!r}') from None
 
 
-def survivor_of(headers: Mapping[str, Any]) -> str | None:
+def primary_of(headers: Mapping[str, Any]) -> str | None:
     """The id of the task into which a message was merged."""
     try:
         return str(json.loads(headers[MERGED_HEADER])['into']) if MERGED_HEADER in headers else None

@@ -18,15 +18,15 @@ from ..shared_with_operator import MAX_COPIED_STATE_BYTES, MERGED_INTO_FIELD, ST
 NO_DETAILS: dict[str, Any] = {'result': None, 'traceback': None, 'children': [], 'date_done': None}
 
 
-def copy_state(backend: Backend, survivor_id: str, merged_ids: list[str]) -> None:
+def copy_state(backend: Backend, primary_id: str, merged_ids: list[str]) -> None:
     """Only Redis can compare and set. In another store a copy could overwrite a result that was stored meanwhile."""
     if not isinstance(backend, RedisBackend):
         return
-    shared = _shared_state(backend, survivor_id)
+    shared = _shared_state(backend, primary_id)
     if shared:
         # Celery stores REVOKED only for an id that looks as if it had not begun.
         wanted = {each: _revoked(backend) if each in state.revoked else shared for each in merged_ids}
-        copies = {each: {**meta, MERGED_INTO_FIELD: survivor_id} for each, meta in wanted.items()}
+        copies = {each: {**meta, MERGED_INTO_FIELD: primary_id} for each, meta in wanted.items()}
         # Copies are optional. Without MULTI, a full Redis does not make the watcher wait (`refused_calls.py`).
         with backend.client.pipeline(transaction=False) as pipe:
             _store_unless_final(backend, pipe, copies)
@@ -35,15 +35,15 @@ def copy_state(backend: Backend, survivor_id: str, merged_ids: list[str]) -> Non
                     raise reply
 
 
-def store_revoked(backend: Backend, survivor_id: str) -> None:
+def store_revoked(backend: Backend, primary_id: str) -> None:
     """For a survivor whose replacement is terminated before the task that has its id."""
     if isinstance(backend, RedisBackend):
-        _store_unless_final(backend, backend.client, {survivor_id: _revoked(backend)})
+        _store_unless_final(backend, backend.client, {primary_id: _revoked(backend)})
 
 
-def _shared_state(backend: RedisBackend, survivor_id: str) -> dict[str, Any] | None:
+def _shared_state(backend: RedisBackend, primary_id: str) -> dict[str, Any] | None:
     """None for a final state: each merged call ends by itself, so that its callbacks run."""
-    text = backend.get(backend.get_key_for_task(survivor_id))
+    text = backend.get(backend.get_key_for_task(primary_id))
     meta = backend.decode(text) if text else None
     # A survivor that has taken the place of another may still have a copy of that one's state.
     if not meta or MERGED_INTO_FIELD in meta:

@@ -152,11 +152,11 @@ class Watcher:
                 request.arpeggio_is_terminated = True
 
 
-def _stored_outcome(task: Task, survivor_id: str, replaced_at_ms: int) -> Outcome | NotShared | None:
+def _stored_outcome(task: Task, primary_id: str, replaced_at_ms: int) -> Outcome | NotShared | None:
     """The result of a replacement whose last task ran on a worker that reports no end, such as one outside any pool."""
     if isinstance(task.backend, DisabledBackend):
         return None
-    meta = task.backend.get_task_meta(survivor_id, cache=False)
+    meta = task.backend.get_task_meta(primary_id, cache=False)
     done = meta.get('date_done')
     if meta['status'] not in (states.SUCCESS, states.FAILURE) or not done:
         return None
@@ -166,4 +166,4 @@ def _stored_outcome(task: Task, survivor_id: str, replaced_at_ms: int) -> Outcom
         return None
     if meta.get('arpeggio_value'):
         return NotShared('it is in the store for large values')
-    return Outcome(survivor_id, meta['status'], meta['result'], meta.get('traceback'))
+    return Outcome(primary_id, meta['status'], meta['result'], meta.get('traceback'))

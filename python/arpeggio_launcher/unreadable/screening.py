@@ -25,7 +25,7 @@ from ..on_rabbitmq.record_entries import entry_of
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..sent_canvases.step_endings import StepEndings
-from ..unique.survivors import Survivors
+from ..unique.primary_calls import PrimaryCalls
 from .faults import Fault, envelope_in, fault_in, fault_in_envelope
 
 # The same as `messageId` in `io/brokers/message-text.ts`.
@@ -37,9 +37,9 @@ UNDECODED = ('MalformedBody', 'UnsupportedCompression')
 class Screening:
     _app: Celery = None
 
-    def __init__(self, in_flight: InFlightRecord, survivors: Survivors, canvas_steps: StepEndings) -> None:
+    def __init__(self, in_flight: InFlightRecord, primary_calls: PrimaryCalls, canvas_steps: StepEndings) -> None:
         self._in_flight = in_flight
-        self._survivors = survivors
+        self._primary_calls = primary_calls
         self._canvas_steps = canvas_steps
 
     def screen_messages(
@@ -70,7 +70,7 @@ class Screening:
         return None if fault else envelope
 
     def _drop(self, consumer: Consumer, message: Message, fault: Fault) -> None:
-        self._survivors.report_dropped(message.headers)
+        self._primary_calls.report_dropped(message.headers)
         queue = origin_of(message)
         text = dumps(message._raw) if hasattr(message, '_raw') else message_in(entry_of(message, queue))
         if not self._keep(queue, fault, text):

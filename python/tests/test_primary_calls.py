@@ -8,13 +8,13 @@ from celery.app.task import Context
 from redis import ConnectionError
 
 from arpeggio_launcher.endings.ending import Ending
-from arpeggio_launcher.unique.survivors import Survivors
+from arpeggio_launcher.unique.primary_calls import PrimaryCalls
 
 HEADERS = {'id': 'one', 'arpeggio_unique': 'abc celery'}
 
 
-def survivors_with(script):
-    return Survivors(SimpleNamespace(prefix='', client=SimpleNamespace(register_script=lambda _: script)))
+def primary_calls_with(script):
+    return PrimaryCalls(SimpleNamespace(prefix='', client=SimpleNamespace(register_script=lambda _: script)))
 
 
 def work():
@@ -30,7 +30,7 @@ def test_a_report_that_fails_does_not_fail_the_task(capsys):
         raise ConnectionError('away')
 
     task = task_with()
-    survivors_with(refuse).watch_all_tasks(task.app)
+    primary_calls_with(refuse).watch_all_tasks(task.app)
     task.push_request(HEADERS)
     assert task.run() == 7
     assert 'could not be reported' in capsys.readouterr().err
@@ -51,16 +51,16 @@ def test_a_report_that_fails_does_not_fail_the_task(capsys):
 )
 def test_the_main_process_reports_once_and_only_what_is_final(options, ending, said):
     calls = []
-    survivors = survivors_with(lambda args: calls.append(args[3]))
+    primary_calls = primary_calls_with(lambda args: calls.append(args[3]))
     request = Mock(id='one', task=task_with(**options), request_dict=HEADERS, _context=Context(HEADERS))
-    survivors.report_if_final(request, ending)
-    survivors.report_if_final(request, ending)
+    primary_calls.report_if_final(request, ending)
+    primary_calls.report_if_final(request, ending)
     assert calls == said
 
 
 @pytest.mark.parametrize(('state', 'watched'), [('Returned', 0), ('Raised', 0), ('Retrying', 1), ('Replaced', 1)])
 def test_a_call_is_watched_only_while_it_lasts(state, watched):
-    watcher = survivors_with(lambda args: '{"status": "Away"}').watcher
+    watcher = primary_calls_with(lambda args: '{"status": "Away"}').watcher
     request = Mock(task=task_with(), request_dict=HEADERS, arpeggio_has_ended=False)
     watcher.on_start(lambda _: None, request)
     watcher.on_end(request, Ending(state))

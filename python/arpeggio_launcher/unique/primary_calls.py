@@ -55,7 +55,7 @@ MAX_NESTED_CALLS = 32
 BUILT_IN_TASK = 'celery.accumulate'
 
 
-class Survivors:
+class PrimaryCalls:
     def __init__(self, in_flight: InFlightRecord) -> None:
         self._prefix = in_flight.prefix
         self._end_unique = in_flight.client.register_script(END_UNIQUE_LUA)
