@@ -1,6 +1,6 @@
 /**
  * Our messages carry no chain, callbacks or chord. The launcher stands in for them while a task runs
- * (`python/arpeggio_launcher/stand_ins/`), and reports beside the result what the task did with them.
+ * (`python/arpeggio_launcher/request_placeholders/`), and reports beside the result what the task did with them.
  */
 
 /** Its value says how many steps and callbacks follow, their ids and results, and whether the task may add to its chord. */

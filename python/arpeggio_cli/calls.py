@@ -15,7 +15,7 @@ from celery.exceptions import Ignore, Reject, Retry, SoftTimeLimitExceeded
 
 from .borrowed_app import replaced
 
-StandIns = Mapping[str, Callable[..., Any]]
+Stubs = Mapping[str, Callable[..., Any]]
 
 
 @dataclass
@@ -41,10 +41,10 @@ class Call:
 
 
 class Recorder:
-    def __init__(self, app: Celery, stand_ins: StandIns) -> None:
+    def __init__(self, app: Celery, stubs: Stubs) -> None:
         self.calls: list[Call] = []
         self._app = app
-        self.stand_ins = stand_ins
+        self.stubs = stubs
         self._inside = threading.Lock()
         self._is_overdue = False
 
@@ -53,7 +53,7 @@ class Recorder:
         """It wraps what the tasks are at this moment, so a test may patch them between two moves of the clock."""
         tasks = self._app.tasks
         with contextlib.ExitStack() as undo:
-            for name in [name for name in self.stand_ins if name not in tasks]:
+            for name in [name for name in self.stubs if name not in tasks]:
                 self._app.task(name=name, shared=False, lazy=False)(_of_another_app)
                 undo.callback(tasks.pop, name)
             for name, task in tasks.items():
@@ -71,7 +71,7 @@ class Recorder:
             is_overdue, self._is_overdue = self._is_overdue, False
             if is_overdue:
                 raise SoftTimeLimitExceeded
-            return self.stand_ins.get(name, own)(*args, **kwargs)
+            return self.stubs.get(name, own)(*args, **kwargs)
 
         return stubbed
 

@@ -11,7 +11,7 @@ from celery import Celery
 from kombu.utils.json import loads
 
 from .borrowed_app import embedded
-from .calls import Call, Recorder, StandIns, time_of
+from .calls import Call, Recorder, Stubs, time_of
 from .endless_tasks import EndlessTasks
 from .engine import Engine
 
@@ -65,10 +65,10 @@ class Run:
     failures: list[Failure]
     handlers: list[Handler]
 
-    def __init__(self, engine: Engine, number: int, app: Celery, stand_ins: StandIns, most_sent: int) -> None:
+    def __init__(self, engine: Engine, number: int, app: Celery, stubs: Stubs, most_sent: int) -> None:
         self.clock = Clock(self._move)
         self._engine, self._number, self._app, self._most_sent = engine, number, app, most_sent
-        self._recorder = Recorder(app, stand_ins)
+        self._recorder = Recorder(app, stubs)
         self._states: dict[str, str] = {}
         self._is_broken = False
         self._move('settle')
@@ -85,7 +85,7 @@ class Run:
     def calls_of(self, task: Any) -> list[Call]:
         """Takes a task or its name. Refuses a name that no task has, since `== []` would always hold for it."""
         name = name_of(task)
-        if name not in self._app.tasks and name not in self._recorder.stand_ins:
+        if name not in self._app.tasks and name not in self._recorder.stubs:
             raise WorkflowError(f'there is no task {name}; its full name may begin with its module')
         return [call for call in self.calls if call.task == name]
 

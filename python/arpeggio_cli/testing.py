@@ -69,8 +69,8 @@ class Workflows:
         """
         __tracebackhide__ = True
         loaded = app_with_tasks(app)
-        stand_ins = {name_of(task): stand_in for task, stand_in in (tasks or {}).items()}
-        _demand_usable(stand_ins, start_at, concurrency=concurrency, most_sent=most_sent)
+        stubs = {name_of(task): stub for task, stub in (tasks or {}).items()}
+        _demand_usable(stubs, start_at, concurrency=concurrency, most_sent=most_sent)
         options = {
             'name': name,
             'at': at.isoformat() if isinstance(at, date) else at,
@@ -80,7 +80,7 @@ class Workflows:
         order = {
             'workflow': self._source_of(workflow),
             'tasksOfApp': list(loaded.tasks),
-            'standIns': list(stand_ins),
+            'standIns': list(stubs),
             'durations': {name_of(task): duration_for_engine(time) for task, time in (durations or {}).items()},
             'parameters': dumps(dict(parameters or {})),
             'cache': cache and cache.name,
@@ -89,7 +89,7 @@ class Workflows:
         answer = self._engine.ask('start', order=order)
         if 'refusal' in answer:
             raise WorkflowError(answer['refusal'])
-        return Run(self._engine, answer['run'], loaded, stand_ins, most_sent or MOST_SENT)
+        return Run(self._engine, answer['run'], loaded, stubs, most_sent or MOST_SENT)
 
     def _source_of(self, workflow: GivenWorkflow) -> dict[str, str]:
         __tracebackhide__ = True
@@ -106,11 +106,11 @@ class Workflows:
         raise WorkflowError(f'there is no file {" or ".join(locations)}')
 
 
-def _demand_usable(stand_ins: Mapping[str, object], start_at: object, **counts: object) -> None:
+def _demand_usable(stubs: Mapping[str, object], start_at: object, **counts: object) -> None:
     __tracebackhide__ = True
-    for name, stand_in in stand_ins.items():
-        if not callable(stand_in):
-            raise TypeError(f'the stand-in for {name} is {stand_in!r}; give a function, such as lambda *args: 42')
+    for name, stub in stubs.items():
+        if not callable(stub):
+            raise TypeError(f'the stand-in for {name} is {stub!r}; give a function, such as lambda *args: 42')
     if start_at is not None and not (isinstance(start_at, datetime) and start_at.tzinfo):
         raise TypeError(f'start_at is {start_at!r}; give a datetime with a time zone')
     for name, count in counts.items():

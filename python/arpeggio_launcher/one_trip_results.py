@@ -55,14 +55,14 @@ class OneTripResults:
     def _write(self, backend: RedisBackend, key: bytes, meta: Mapping[str, Any]) -> None:
         text = backend.encode(meta)
         if len(text) > MOST_BYTES:
-            standing = backend.get(key)
+            stored = backend.get(key)
         else:
             keys = [key, self._second_keys[key]] if key in self._second_keys else [key]
-            standing = backend.client.eval(STORE_IF_FREE_LUA, len(keys), *keys, text, backend.expires or 0)
-            if standing is None:
+            stored = backend.client.eval(STORE_IF_FREE_LUA, len(keys), *keys, text, backend.expires or 0)
+            if stored is None:
                 self._second_keys.pop(key, None)
                 return
-        if not standing or backend.decode_result(standing)['status'] != states.SUCCESS:
+        if not stored or backend.decode_result(stored)['status'] != states.SUCCESS:
             backend._set_with_state(key, text, states.SUCCESS)
 
 

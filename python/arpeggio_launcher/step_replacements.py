@@ -13,22 +13,22 @@ from .large_values.sources import ReadKept
 from .large_values.store import ValueStore
 from .large_values.streamed_lists import replace_with_streams
 from .replacing import Replacement, wrap
-from .stand_ins.added_members import add_to_own_chord
-from .stand_ins.around_tasks import (
-    replace_without_stand_ins,
+from .request_placeholders.added_members import add_to_own_chord
+from .request_placeholders.around_tasks import (
+    replace_without_placeholders,
     report_beside_result,
-    retry_without_stand_ins,
-    stand_in_for_all_tasks,
+    retry_without_placeholders,
+    add_placeholders_to_all_tasks,
 )
-from .stand_ins.own_ends import hold_own_end
+from .request_placeholders.own_ends import hold_own_end
 
 
 def replacements_for_steps(backend: str) -> Iterator[Replacement]:
     """`backend` names the class of the result store."""
     yield wrap('celery.backends.base:Backend._call_task_errbacks', call_with_own_exception)
-    yield wrap('celery.app.task:Context.as_execution_options', retry_without_stand_ins)
+    yield wrap('celery.app.task:Context.as_execution_options', retry_without_placeholders)
     yield wrap('celery.app.task:Task.signature_from_request', retry_with_values)
-    yield wrap('celery.app.task:Task.replace', replace_without_stand_ins, replace_and_mark, replace_with_streams)
+    yield wrap('celery.app.task:Task.replace', replace_without_placeholders, replace_and_mark, replace_with_streams)
     yield wrap('celery.app.task:Task.update_state', hold_own_end)
     yield wrap('celery.app.task:Task.add_to_chord', add_to_own_chord)
     yield wrap(f'{backend}._get_result_meta', report_beside_result)
@@ -37,5 +37,5 @@ def replacements_for_steps(backend: str) -> Iterator[Replacement]:
 def let_tasks_be_steps(app: Celery, values: ValueStore | None, read_kept: ReadKept) -> None:
     """The last wrapper is called first."""
     LargeArguments(values, read_kept).give_to_all_tasks(app)
-    stand_in_for_all_tasks(app)
+    add_placeholders_to_all_tasks(app)
     let_tasks_be_errbacks(app)

@@ -20,8 +20,8 @@ from celery.canvas import Signature
 from celery.exceptions import ChordError, NotRegistered, Reject
 
 from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
-from ..stand_ins import placeholders
-from ..stand_ins.children import Child, add_children
+from ..request_placeholders import placeholders
+from ..request_placeholders.children import Child, add_children
 from .claims import DUPLICATE, FAILED, GRANTED, STOPPED, SUCCEEDED, UNRECORDED, CanvasStep, Claims, canvas_step_of
 from .successors import drop_successors, hand_to_engine, has_changed_successors, remember_successors
 

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from celery.backends.redis import RedisBackend
 
 
-def stand_in_for_all_tasks(app: Celery) -> None:
+def add_placeholders_to_all_tasks(app: Celery) -> None:
     for task in app.tasks.values():
         if task_has_custom(task, 'before_start'):
             task.before_start = _around(task, task.before_start, _with_placeholders)
@@ -112,14 +112,14 @@ def _end_replacement(task: Task, last: dict[str, Any], value: object) -> None:
     task.backend.store_result(last['task_id'], value, states.SUCCESS, request=request)
 
 
-def retry_without_stand_ins(as_options: Callable[[Context], dict[str, Any]], request: Context) -> dict[str, Any]:
+def retry_without_placeholders(as_options: Callable[[Context], dict[str, Any]], request: Context) -> dict[str, Any]:
     with placeholders.hidden(request):
         options = as_options(request)
     own = placeholders.headers_of(request)
     return {**options, 'headers': {**(options.get('headers') or {}), **own}} if own else options
 
 
-def replace_without_stand_ins(replace: Callable[..., Any], task: Task, sig: Signature) -> Any:
+def replace_without_placeholders(replace: Callable[..., Any], task: Task, sig: Signature) -> Any:
     request = task.request
     drop_own_end(request)
     with placeholders.hidden(request):
