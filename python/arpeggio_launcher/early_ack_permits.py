@@ -23,16 +23,16 @@ class EarlyAckPermits:
         self.running: set[str] = set()
         self._client = client
         self._key = key
-        self._lined: set[str] = set()
+        self._keyed: set[str] = set()
         self._is_used = False
 
-    def note_lined(self, tags: Iterable[str], held: set[str]) -> None:
+    def record_keyed(self, tags: Iterable[str], held: set[str]) -> None:
         """These messages come from the lines of a queue. `held` has the tags of all messages that the worker holds."""
-        self._lined = {*(self._lined & held), *tags}
+        self._keyed = {*(self._keyed & held), *tags}
 
     def mark_acknowledged(self, tag: str) -> None:
         """Before the acknowledgement of a task that has not ended."""
-        if tag in self._lined:
+        if tag in self._keyed:
             self._is_used = True
             self.running.add(tag)
 

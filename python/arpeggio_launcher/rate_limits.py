@@ -36,7 +36,7 @@ class RateLimits:
         # For so many waiting tasks the worker takes other messages.
         self._capacity = 0
         # By the name of the task, in the order of arrival.
-        self._lines: dict[str, deque[Request]] = {}
+        self._backlogs: dict[str, deque[Request]] = {}
         self._count = 0
         self._with_token: WeakSet[Request] = WeakSet()
         self._waited: WeakSet[Request] = WeakSet()
@@ -52,7 +52,7 @@ class RateLimits:
         bucket = worker.consumer.task_buckets[request.task.name] if self._is_on else None
         if not bucket or request in self._with_token or request.id in state.revoked or is_merged(request):
             return True
-        if request.task.name in self._lines or not bucket.can_consume(1):
+        if request.task.name in self._backlogs or not bucket.can_consume(1):
             return False
         self._with_token.add(request)
         return True
@@ -65,16 +65,16 @@ class RateLimits:
         if self._count <= self._capacity:
             self._adjust_capacity(worker.consumer, 1)
         name = request.task.name
-        line = self._lines.setdefault(name, deque())
-        line.append(request)
-        if len(line) == 1:
-            self._schedule_release(worker, name, line)
+        backlog = self._backlogs.setdefault(name, deque())
+        backlog.append(request)
+        if len(backlog) == 1:
+            self._schedule_release(worker, name, backlog)
 
     def has_waited(self, request: Request) -> bool:
         return request in self._waited
 
     def waiting(self) -> list[Request]:
-        return [request for line in list(self._lines.values()) for request in list(line)]
+        return [request for backlog in list(self._backlogs.values()) for request in list(backlog)]
 
     def has_capacity(self) -> bool:
         return self._count < self._capacity
@@ -85,23 +85,23 @@ class RateLimits:
 
     def take_all(self) -> list[Request]:
         """For the end of a connection. The next one has a new prefetch count."""
-        requests, self._lines, self._count = self.waiting(), {}, 0
+        requests, self._backlogs, self._count = self.waiting(), {}, 0
         return requests
 
-    def _schedule_release(self, worker: WorkController, name: str, line: deque[Request]) -> None:
+    def _schedule_release(self, worker: WorkController, name: str, backlog: deque[Request]) -> None:
         bucket = worker.consumer.task_buckets[name]
         seconds = min(bucket.expected_time(1), RECHECK_SECONDS) if bucket else 0
-        worker.consumer.timer.call_after(seconds, self._release_due, (worker, name, line))
+        worker.consumer.timer.call_after(seconds, self._release_due, (worker, name, backlog))
 
-    def _release_due(self, worker: WorkController, name: str, line: deque[Request]) -> None:
-        while self._lines.get(name) is line and not self._is_shutting_down():
+    def _release_due(self, worker: WorkController, name: str, backlog: deque[Request]) -> None:
+        while self._backlogs.get(name) is backlog and not self._is_shutting_down():
             bucket = worker.consumer.task_buckets[name]
             if bucket and not bucket.can_consume(1):
-                self._schedule_release(worker, name, line)
+                self._schedule_release(worker, name, backlog)
                 return
-            request = line.popleft()
-            if not line:
-                del self._lines[name]
+            request = backlog.popleft()
+            if not backlog:
+                del self._backlogs[name]
             self._release(worker, request)
 
     def _release(self, worker: WorkController, request: Request) -> None:

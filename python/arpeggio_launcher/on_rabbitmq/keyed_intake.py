@@ -1,6 +1,6 @@
 """Adds the queues with `perKey` or `unique` to the intake of a worker on RabbitMQ.
 
-Their messages go to Redis first (`parking.py`), and come from there (`line_taker.py`). A worker asks Redis as soon as a
+Their messages go to Redis first (`parking.py`), and come from there (`key_queue_fetcher.py`). A worker asks Redis as soon as a
 slot is free, so these queues would get every slot. They take turns with those that RabbitMQ delivers instead.
 """
 
@@ -25,9 +25,9 @@ from ..redis_errors import REDIS_ERRORS
 from ..suspects.isolation import Isolation
 from ..unreadable.screening import Screening
 from .intake import RabbitIntake
-from .line_taker import LineTaker, Capacity
-from .lined_messages import LinedMessage, LinedMessages
-from .parking import Parking, queues_with_lines
+from .key_queue_fetcher import KeyQueueFetcher, Capacity
+from .keyed_messages import KeyedMessage, KeyedMessages
+from .parking import Parking, keyed_queues_of
 
 # For so long a free slot waits for RabbitMQ after the worker has begun to listen again.
 DELIVERY_SECONDS = 0.1
@@ -40,10 +40,10 @@ class KeyedIntake(RabbitIntake):
         super().__init__(pod, in_flight, orders, isolation, start_of_results)
         self._own_in_flight = in_flight
         done_seconds = math.ceil(pod.options.get('doneSeconds') or 10)
-        self._lined = LinedMessages(in_flight, self._in_flight, screening, done_seconds, self.on_permit_released)
+        self._keyed = KeyedMessages(in_flight, self._in_flight, screening, done_seconds, self.on_permit_released)
         self._parking = Parking(self._in_flight, orders, pod, in_flight.incarnation)
         # A connection gets one when one of its queues has lines.
-        self._taker: LineTaker | None = None
+        self._fetcher: KeyQueueFetcher | None = None
         self._is_rabbitmq_next = False
         self._awaits_rabbitmq_until = 0.0
 
@@ -55,7 +55,7 @@ class KeyedIntake(RabbitIntake):
         self._parking.begin(self._subscriptions)
         self._start_taking()
 
-    def consume_unless_lined(self, *args: Any, **kwargs: Any) -> Any:
+    def consume_unless_keyed(self, *args: Any, **kwargs: Any) -> Any:
         return self._subscriptions.consume(*args, **kwargs)
 
     def park_before_celery(self, create: Callable[..., Any], *args: Any, **kwargs: Any) -> Callable[[Message], Any]:
@@ -65,49 +65,49 @@ class KeyedIntake(RabbitIntake):
         self._stop_taking()
         self._parking.doubt_acknowledgements()
         closed = super().settle_broken_connection(on_close, consumer)
-        self._lined.give_up(lambda message: message.request is None)  # Such a message waits in Celery's timer.
+        self._keyed.give_up(lambda message: message.request is None)  # Such a message waits in Celery's timer.
         return closed
 
     def give_up(self, request: Request) -> None:
-        if _is_lined(request):
-            self._lined.give_up(lambda message: message is request.message)
+        if _is_keyed(request):
+            self._keyed.give_up(lambda message: message is request.message)
         else:
             super().give_up(request)
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
-        taker = self._taker
-        if _is_lined(request):
+        fetcher = self._fetcher
+        if _is_keyed(request):
             if not returns and not request.task.acks_late:
                 self._acknowledged_early.append(self.tag_of(request))
-            self._lined.settle(request.message, returns)
+            self._keyed.settle(request.message, returns)
             return
         super().expect_settlement(request, returns)
-        if taker:
-            taker.on_free_slot()
+        if fetcher:
+            fetcher.on_free_slot()
 
     def on_permit_released(self) -> None:
-        taker = self._taker
-        if taker:
-            taker.ask_soon()
+        fetcher = self._fetcher
+        if fetcher:
+            fetcher.ask_soon()
 
     def may_still_receive(self) -> bool:
-        return super().may_still_receive() or self._lined.may_still_receive()
+        return super().may_still_receive() or self._keyed.may_still_receive()
 
     def tag_of(self, request: Request) -> str:
-        return str(request.message.delivery_tag) if _is_lined(request) else super().tag_of(request)
+        return str(request.message.delivery_tag) if _is_keyed(request) else super().tag_of(request)
 
     def compare_record(self) -> None:
         super().compare_record()
-        self._lined.compare()
+        self._keyed.compare()
 
     def end(self) -> None:
         # What a cold shutdown may have cut off is left to the operator, which knows when the task has stopped.
         if state.should_terminate is None:
-            self._lined.give_up(lambda message: not (message.request and message.request.time_start))
+            self._keyed.give_up(lambda message: not (message.request and message.request.time_start))
         super().end()
 
     def _take(self, request: Request, since: float | None = None) -> None:
-        if not _is_lined(request):
+        if not _is_keyed(request):
             super()._take(request, since)
         elif request.message.acknowledged:
             state.task_ready(request)  # It has gone back, and will come again.
@@ -116,27 +116,27 @@ class KeyedIntake(RabbitIntake):
             self._begin(request)
 
     def _begin(self, request: Request) -> None:
-        self._is_rabbitmq_next, self._awaits_rabbitmq_until = _is_lined(request), 0
+        self._is_rabbitmq_next, self._awaits_rabbitmq_until = _is_keyed(request), 0
         super()._begin(request)
 
     def _holds(self, request: Request) -> bool:
-        return not request.message.acknowledged if _is_lined(request) else super()._holds(request)
+        return not request.message.acknowledged if _is_keyed(request) else super()._holds(request)
 
     def _retry_waiting(self) -> None:
         self._move_to_parking()
         super()._retry_waiting()
         self._start_taking()
         with contextlib.suppress(*REDIS_ERRORS):
-            self._parking.maintain(queues_with_lines(self._consumer, self._orders))
+            self._parking.maintain(keyed_queues_of(self._consumer, self._orders))
 
     def _start_taking(self) -> None:
-        if self._taker is None and queues_with_lines(self._consumer, self._orders):
-            self._taker = LineTaker(self._consumer, self._own_in_flight, self._lined, self._orders, self._capacity)
+        if self._fetcher is None and keyed_queues_of(self._consumer, self._orders):
+            self._fetcher = KeyQueueFetcher(self._consumer, self._own_in_flight, self._keyed, self._orders, self._capacity)
 
     def _stop_taking(self) -> None:
-        taker, self._taker = self._taker, None
-        if taker:
-            taker.close()
+        fetcher, self._fetcher = self._fetcher, None
+        if fetcher:
+            fetcher.close()
 
     def _move_to_parking(self) -> None:
         """For the requests that the worker got before it knew that their queue has rules by key."""
@@ -154,10 +154,10 @@ class KeyedIntake(RabbitIntake):
         if self._is_rabbitmq_next and not self._is_full():
             self._yield_to_rabbitmq()
         in_work = self._in_work()
-        free = pod.slots - len(in_work) - self.rate_limits.beyond_capacity(_is_lined)
+        free = pod.slots - len(in_work) - self.rate_limits.beyond_capacity(_is_keyed)
         if time.monotonic() < self._awaits_rabbitmq_until:
             free = 0
-        elif not (pod.acks_late or self._is_rabbitmq_next or any(map(_is_lined_and_unbegun, in_work))):
+        elif not (pod.acks_late or self._is_rabbitmq_next or any(map(_is_keyed_and_unstarted, in_work))):
             free = max(free, 1)  # With early acknowledgements, RabbitMQ keeps the pool's own queue filled.
         return Capacity(min(free, 1) if self._isolation.running or pod.pool_type == 'solo' else free, len(in_work))
 
@@ -169,9 +169,9 @@ class KeyedIntake(RabbitIntake):
             self._awaits_rabbitmq_until = time.monotonic() + DELIVERY_SECONDS
 
 
-def _is_lined(request: Request) -> bool:
-    return isinstance(request.message, LinedMessage)
+def _is_keyed(request: Request) -> bool:
+    return isinstance(request.message, KeyedMessage)
 
 
-def _is_lined_and_unbegun(request: Request) -> bool:
-    return _is_lined(request) and not request.time_start
+def _is_keyed_and_unstarted(request: Request) -> bool:
+    return _is_keyed(request) and not request.time_start

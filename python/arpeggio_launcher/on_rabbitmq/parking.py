@@ -25,7 +25,7 @@ from ..redis_errors import REDIS_ERRORS
 from .record_entries import call_of
 from .channel_probe import ChannelProbe
 from .held_messages import UNSURE_SECONDS
-from .lined_messages import LinedMessage
+from .keyed_messages import KeyedMessage
 from .rabbit_record import RabbitRecord, Verdict, described
 from .subscriptions import Subscriptions
 
@@ -68,7 +68,7 @@ class Parking:
         self._handle = handle
 
         def handle_or_park(message: Message) -> Any:
-            if isinstance(message, LinedMessage) or not self._orders.has_key_rules(origin_of(message)):
+            if isinstance(message, KeyedMessage) or not self._orders.has_key_rules(origin_of(message)):
                 return handle(message)
             before()
             self.add(message)
@@ -205,7 +205,7 @@ class Parking:
         self._listens[queue] = listens
 
 
-def queues_with_lines(consumer: Consumer, orders: Orders) -> list[str]:
+def keyed_queues_of(consumer: Consumer, orders: Orders) -> list[str]:
     """Somebody may have told the worker to leave a queue alone."""
     tasks = consumer.task_consumer
     return [name for name in list(tasks._queues) if orders.has_key_rules(name)] if tasks and orders.queue_rules else []

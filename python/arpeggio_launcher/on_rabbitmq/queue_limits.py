@@ -17,7 +17,7 @@ class QueueLimits:
     def has_rules(self, queue: str) -> bool:
         return queue in self._orders.queue_rules
 
-    def has_lines(self, queue: str) -> bool:
+    def is_keyed_queue(self, queue: str) -> bool:
         return self._orders.has_key_rules(queue)
 
     def mark_shut(self, queue: str, again_ms: int) -> None:

@@ -57,8 +57,8 @@ class Held:
     queue: str
     entry: str
     is_released: bool = False
-    # It comes from the lines of its queue (`lined_messages.py`).
-    is_lined: bool = False
+    # It comes from the lines of its queue (`keyed_messages.py`).
+    is_keyed: bool = False
     # The operator has taken this worker for gone, and emptied its books.
     is_returned: bool = False
     # It began under a permit, so its end may wait for the next batch too.
@@ -109,7 +109,7 @@ class RabbitRecord:
         self._finish = in_flight.client.register_script(shared.FINISH_ON_RABBIT_LUA)
         self._keep = in_flight.client.register_script(shared.KEEP_ON_RABBIT_LUA)
         self._park = in_flight.client.register_script(shared.PARK_FROM_RABBIT_LUA)
-        self._lined_head = shared.TAG_START + in_flight.incarnation + ':'
+        self._keyed_tag_prefix = shared.TAG_START + in_flight.incarnation + ':'
         worker = {'prefix': in_flight.prefix, 'pod': pod_uid, 'results': start_of_results}
         self._worker = json.dumps({**worker, 'runsEqualCalls': True, 'olderFormat': 'Done'})
         # What this worker really has, by tag.
@@ -165,15 +165,15 @@ class RabbitRecord:
             self.permit = self.permit._replace(queues=())
             self._in_flight.client.delete(self._batching_key)
 
-    def note_lined(self, tag: str, call: str, queue: str, entry: str) -> None:
+    def record_keyed(self, tag: str, call: str, queue: str, entry: str) -> None:
         """For a message that the script for Redis has entered into the books. Never raises."""
         asked = {'tag': tag, 'call': call, 'queue': queue, 'isLined': True}
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
-            self._held[tag] = Held(call, queue, entry, is_lined=True)
+            self._held[tag] = Held(call, queue, entry, is_keyed=True)
             self.flush()
             self._run(self._take, [{**asked, 'id': call.rpartition('#')[0].rpartition('.')[0]}], [])
 
-    def finish_lined(self, tag: str, over_seconds: int, removes_entry: bool) -> bool:
+    def finish_keyed(self, tag: str, over_seconds: int, removes_entry: bool) -> bool:
         """Returns whether Redis has heard it. Otherwise it does so before any other request."""
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
             leaving = _leaving(tag, self._held.pop(tag).call, over_seconds)
@@ -249,7 +249,7 @@ class RabbitRecord:
             self.flush()
             recorded = {tag.decode() for tag in self._in_flight.client.hkeys(self._in_flight.messages_key)}
             unknown = [tag for tag in recorded if not self.has(tag.rstrip(RELEASED))]
-            self._finished += [self._recover_lost_end(tag) for tag in unknown if not tag.startswith(self._lined_head)]
+            self._finished += [self._recover_lost_end(tag) for tag in unknown if not tag.startswith(self._keyed_tag_prefix)]
             self.flush()
             lacking = {
                 tag: held
@@ -304,7 +304,7 @@ class RabbitRecord:
                 'call': held.call,
                 'queue': held.queue,
                 'isReleased': held.is_released,
-                'isLined': held.is_lined,
+                'isLined': held.is_keyed,
             }
             for tag, held in lacking.items()
         ]

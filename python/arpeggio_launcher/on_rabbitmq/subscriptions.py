@@ -45,7 +45,7 @@ class Subscriptions:
     def stop(self) -> None:
         """Parking takes no slot, so it goes on."""
         for queue in list(self.consumer._active_tags):
-            if not self._limits.has_lines(queue):
+            if not self._limits.is_keyed_queue(queue):
                 self.leave(queue)
         self._stopped_at = time.monotonic()
 
@@ -53,7 +53,7 @@ class Subscriptions:
         """Listens to all queues whose limits let a task begin now. Returns whether it has begun with any."""
         consumer, before = self.consumer, len(self.consumer._active_tags)
         for queue in list(consumer._queues.values()):
-            is_wanted = queue.name not in consumer._active_tags and not self._limits.has_lines(queue.name)
+            is_wanted = queue.name not in consumer._active_tags and not self._limits.is_keyed_queue(queue.name)
             if is_wanted and self._limits.may_begin(queue.name):
                 consumer._basic_consume(queue, no_ack=consumer.no_ack, nowait=True)
         self._stopped_at = None
@@ -74,7 +74,7 @@ class Subscriptions:
 
     def consume(self, consume: Callable[..., Any], consumer: Consumer, queue: Queue, *args: Any, **kwargs: Any) -> Any:
         """Celery listens to all its queues. Beside the operator, that would change the order of parked messages."""
-        if consumer is self.consumer and queue is not self._to_park and self._limits.has_lines(queue.name):
+        if consumer is self.consumer and queue is not self._to_park and self._limits.is_keyed_queue(queue.name):
             return None
         return consume(consumer, queue, *args, **kwargs)
 

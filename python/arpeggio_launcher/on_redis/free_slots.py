@@ -14,7 +14,7 @@ from kombu.transport.redis import MultiChannelPoller, Transport
 
 from ..pod import Pod
 from .intake import RedisIntake
-from .taker import Taker
+from .fetcher import Fetcher
 
 # kombu asks for messages at the start of the loop's next turn.
 NEXT_PASS_SECONDS = 0.001
@@ -26,54 +26,54 @@ class FreeSlots:
         self._pod = pod
         self._full_since: float | None = None
         # The timer that counts: for which connection it was set, and when it ends.
-        self._timer: tuple[Taker | None, float] = (None, math.inf)
+        self._timer: tuple[Fetcher | None, float] = (None, math.inf)
 
     def read_and_set_timer(self, on_readable: Callable[..., Any], poller: MultiChannelPoller, fileno: int) -> Any:
         """For pools with an event loop."""
         try:
             return on_readable(poller, fileno)
         finally:
-            taker = self._intake.taker_of(poller)
-            if taker and taker.hub:
-                self._set_timer(taker)
+            fetcher = self._intake.fetcher_of(poller)
+            if fetcher and fetcher.hub:
+                self._set_timer(fetcher)
 
     def drain_briefly(
         self, drain_events: Callable[..., Any], transport: Transport, connection: object, timeout: float | None = None
     ) -> Any:
         """For pools without an event loop."""
-        taker = self._intake.taker_of(transport.cycle)
-        seconds = self._seconds_until_poll(taker) if taker and timeout else None
+        fetcher = self._intake.fetcher_of(transport.cycle)
+        seconds = self._seconds_until_poll(fetcher) if fetcher and timeout else None
         return drain_events(transport, connection, timeout=min(seconds, timeout) if seconds and timeout else timeout)
 
-    def _seconds_until_poll(self, taker: Taker) -> float | None:
+    def _seconds_until_poll(self, fetcher: Fetcher) -> float | None:
         """None if an answer of Redis will wake the worker. While all slots are taken, a tenth of that time."""
-        if taker.request or not taker.channel.active_queues:
+        if fetcher.request or not fetcher.channel.active_queues:
             self._full_since = None
             return None
         now = time.monotonic()
-        if not self._intake.is_closed() and taker.channel.qos.can_consume():
+        if not self._intake.is_closed() and fetcher.channel.qos.can_consume():
             self._full_since = None
-            seconds = max(NEXT_PASS_SECONDS, taker.due_at - now)
+            seconds = max(NEXT_PASS_SECONDS, fetcher.due_at - now)
             # Only with prefork does the end of a task wake the loop.
-            awaits_end = taker.waits_for_capacity and self._pod.pool_type != 'prefork'
-            return min(seconds, _tenth_of(now - taker.last_taken_at)) if awaits_end else seconds
+            awaits_end = fetcher.waits_for_capacity and self._pod.pool_type != 'prefork'
+            return min(seconds, _tenth_of(now - fetcher.last_taken_at)) if awaits_end else seconds
         self._full_since = self._full_since or now
         return _tenth_of(now - self._full_since)
 
-    def _set_timer(self, taker: Taker) -> None:
-        seconds = self._seconds_until_poll(taker)
+    def _set_timer(self, fetcher: Fetcher) -> None:
+        seconds = self._seconds_until_poll(fetcher)
         if seconds is None:
             return
         ends_at = time.monotonic() + seconds
-        if self._timer[0] is not taker or ends_at < self._timer[1]:
-            self._timer = (taker, ends_at)
-            taker.hub.call_later(seconds, self._on_timer, taker, ends_at)
+        if self._timer[0] is not fetcher or ends_at < self._timer[1]:
+            self._timer = (fetcher, ends_at)
+            fetcher.hub.call_later(seconds, self._on_timer, fetcher, ends_at)
 
-    def _on_timer(self, taker: Taker, ends_at: float) -> None:
-        if self._timer == (taker, ends_at):
+    def _on_timer(self, fetcher: Fetcher, ends_at: float) -> None:
+        if self._timer == (fetcher, ends_at):
             self._timer = (None, math.inf)
-            if taker is self._intake.taker:
-                self._set_timer(taker)
+            if fetcher is self._intake.fetcher:
+                self._set_timer(fetcher)
 
 
 def _tenth_of(seconds: float) -> float:

@@ -81,7 +81,7 @@ class HeldMessages:
         if 'withdrawn' in facts:
             remember_revoked(messages[at].text for at in facts['withdrawn'])
         if 'lined' in facts:
-            self._in_flight.early.note_lined((messages[at].tag for at in facts['lined']), self._in_flight.held)
+            self._in_flight.early.record_keyed((messages[at].tag for at in facts['lined']), self._in_flight.held)
         if 'keepsEnded' not in facts:
             self._in_flight.to_remove.difference_update(request.ended)
             self._in_flight.held.difference_update(request.ended)

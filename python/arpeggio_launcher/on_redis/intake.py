@@ -27,7 +27,7 @@ from ..unreadable.faults import envelope_in
 from ..unreadable.screening import Screening
 from .held_messages import HeldMessages, Taken
 from .lost_connection import LostConnection
-from .taker import Taker
+from .fetcher import Fetcher
 
 
 class RedisIntake(Intake):
@@ -35,7 +35,7 @@ class RedisIntake(Intake):
         super().__init__(pod, orders, isolation)
         self._held = HeldMessages(in_flight)
         self.lost_connection = LostConnection(in_flight, self._held, orders)
-        self.taker: Taker | None = None
+        self.fetcher: Fetcher | None = None
         self._in_flight = in_flight
         self._screening = screening
         # The latest channel for tasks. Also when it is closed, it knows the names of the lists.
@@ -46,40 +46,40 @@ class RedisIntake(Intake):
     def start_taking(self, consumer: Consumer) -> None:
         self.stop_taking()
         self._channel = consumer.task_consumer.channel
-        self.taker = self._channel.arpeggio_taker = Taker(consumer, self._in_flight, self._held)
+        self.fetcher = self._channel.arpeggio_fetcher = Fetcher(consumer, self._in_flight, self._held)
 
     def stop_taking(self) -> None:
-        taker, self.taker = self.taker, None
-        if taker:
-            taker.abandon_request()
-            taker.acks.send_alone()
-            taker.watch.close()
+        fetcher, self.fetcher = self.fetcher, None
+        if fetcher:
+            fetcher.abandon_request()
+            fetcher.acks.send_alone()
+            fetcher.watch.close()
             self._held.give_up([])  # The next connection may lead to another server.
         with contextlib.suppress(*REDIS_ERRORS):
             self.compare_record()
 
     def ask_if_due(self, brpop_start: Callable[..., None], channel: Channel, *args: Any, **kwargs: Any) -> None:
         """kombu calls this in each turn of its loop in which it waits for no answer and has room for a message."""
-        taker: Taker | None = getattr(channel, 'arpeggio_taker', None)
-        if taker is None:
+        fetcher: Fetcher | None = getattr(channel, 'arpeggio_fetcher', None)
+        if fetcher is None:
             brpop_start(channel, *args, **kwargs)
-        elif taker is self.taker and time.monotonic() >= taker.due_at and not self.is_closed():
+        elif fetcher is self.fetcher and time.monotonic() >= fetcher.due_at and not self.is_closed():
             if self._held.is_unsure():
                 with contextlib.suppress(*REDIS_ERRORS):
                     self.compare_record()
-            self._ask(taker)
+            self._ask(fetcher)
 
     def read_answer(self, brpop_read: Callable[..., Any], channel: Channel, **options: Any) -> Any:
-        taker = getattr(channel, 'arpeggio_taker', None)
-        if taker is None:
+        fetcher = getattr(channel, 'arpeggio_fetcher', None)
+        if fetcher is None:
             return brpop_read(channel, **options)
-        taker.read(lambda taken: self._deliver(channel, taken))
+        fetcher.read(lambda taken: self._deliver(channel, taken))
         return True
 
     def read_watcher(self, handle: Callable[..., Any], poller: MultiChannelPoller, fileno: int, event: int) -> Any:
         """For pools without an event loop."""
-        taker = self.taker_of(poller)
-        return (taker is not None and taker.watch.read(fileno)) or handle(poller, fileno, event)
+        fetcher = self.fetcher_of(poller)
+        return (fetcher is not None and fetcher.watch.read(fileno)) or handle(poller, fileno, event)
 
     def count_as_delivered(self, append: Callable[..., None], qos: QoS, message: virtual.Message, tag: str) -> None:
         """kombu books only the messages that the script has not taken, such as those of a broadcast queue."""
@@ -90,23 +90,23 @@ class RedisIntake(Intake):
         return None
 
     def ask_after_end(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
-        taker = self.taker
-        if taker and taker.channel is qos.channel and self._may_wait(taker, tag):
-            taker.acks.add(tag)
+        fetcher = self.fetcher
+        if fetcher and fetcher.channel is qos.channel and self._may_wait(fetcher, tag):
+            fetcher.acks.add(tag)
             virtual.QoS.ack(qos, tag)
         else:
             ack(qos, tag)
-        if taker:
-            taker.on_task_ended()
+        if fetcher:
+            fetcher.on_task_ended()
 
     def on_permit_released(self) -> None:
-        taker = self.taker
-        if taker:
-            taker.on_task_ended()
+        fetcher = self.fetcher
+        if fetcher:
+            fetcher.on_task_ended()
 
-    def taker_of(self, poller: MultiChannelPoller) -> Taker | None:
-        taker = self.taker
-        return taker if taker and taker.channel in poller._channels else None
+    def fetcher_of(self, poller: MultiChannelPoller) -> Fetcher | None:
+        fetcher = self.fetcher
+        return fetcher if fetcher and fetcher.channel in poller._channels else None
 
     def give_up(self, request: Request) -> None:
         """kombu moves the message from the books to its queue."""
@@ -146,17 +146,17 @@ class RedisIntake(Intake):
 
     def compare_record(self) -> None:
         self._held.compare_record(self._list_of)
-        taker = self.taker
-        if taker and not taker.channel.closed:
-            self.lost_connection.return_left_behind(taker.channel)
+        fetcher = self.fetcher
+        if fetcher and not fetcher.channel.closed:
+            self.lost_connection.return_left_behind(fetcher.channel)
 
-    def _may_wait(self, taker: Taker, tag: str) -> bool:
+    def _may_wait(self, fetcher: Fetcher, tag: str) -> bool:
         """Whether an acknowledgement may wait for the next request. A task that kills the worker must not pass it."""
         in_flight = self._in_flight
         has_ended = tag in in_flight.to_remove and tag in in_flight.held and not in_flight.acknowledged_early
         # With solo, a task stops the loop and its timers.
-        has_free_loop = taker.hub is not None and self._pod.pool_type != 'solo' and not is_shutting_down()
-        return has_ended and has_free_loop and taker.request is None
+        has_free_loop = fetcher.hub is not None and self._pod.pool_type != 'solo' and not is_shutting_down()
+        return has_ended and has_free_loop and fetcher.request is None
 
     def _list_of(self, queue: str, text: bytes) -> str:
         try:
@@ -172,8 +172,8 @@ class RedisIntake(Intake):
             if queue.name not in self._orders.queue_rules:
                 yield from (tasks.channel._q_for_pri(queue.name, step) for step in tasks.channel.priority_steps)
 
-    def _ask(self, taker: Taker) -> None:
-        channel, pod, weight_of = taker.channel, self._pod, self._orders.weight_of
+    def _ask(self, fetcher: Fetcher) -> None:
+        channel, pod, weight_of = fetcher.channel, self._pod, self._orders.weight_of
         queues = channel._queue_cycle.consume(len(channel.active_queues))
         most = channel.qos.can_consume_max_estimate() or 1
         if not self.prefetches():
@@ -183,7 +183,7 @@ class RedisIntake(Intake):
         if self._orders.queue_rules and any(weight_of(queue) != 1 for queue in queues):
             # The queue that comes first is served first. Those with a higher weight come first more often.
             queues, most = sorted(queues, key=lambda queue: -(random.random() ** (1 / weight_of(queue)))), 1
-        taker.ask(queues, max(1, most), len(state.reserved_requests))
+        fetcher.ask(queues, max(1, most), len(state.reserved_requests))
 
     def _deliver(self, channel: Channel, taken: Taken) -> None:
         self._delivering = (None, taken.tag)

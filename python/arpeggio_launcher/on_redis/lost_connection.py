@@ -31,7 +31,7 @@ class LostConnection:
         self._left_behind: set[str] = set()
 
     def remove_now_or_later(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
-        if not hasattr(qos.channel, 'arpeggio_taker'):
+        if not hasattr(qos.channel, 'arpeggio_fetcher'):
             ack(qos, tag)
             return
         self._in_flight.forget(tag)
@@ -76,7 +76,7 @@ class LostConnection:
             self._left_behind.discard(tag)
 
     def return_now_or_later(self, reject: Callable[..., None], qos: QoS, tag: str, requeue: bool = False) -> None:
-        if not hasattr(qos.channel, 'arpeggio_taker'):
+        if not hasattr(qos.channel, 'arpeggio_fetcher'):
             reject(qos, tag, requeue)
         elif not requeue:
             qos.ack(tag)

@@ -1,5 +1,5 @@
 -- Moves messages from their lists into a worker's book in one step, so that no crash can lose one. The workers of both
--- runtimes call it: `take-messages.ts`, and `on_redis/taker.py` of the launcher.
+-- runtimes call it: `take-messages.ts`, and `on_redis/fetcher.py` of the launcher.
 --
 -- KEYS: the book, a hash of `[message, "", queue]` by tag as kombu writes it; and its index, the tags by time.
 -- ARGV: two JSON objects, `worker` and `request`.

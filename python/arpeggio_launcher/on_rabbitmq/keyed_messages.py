@@ -29,10 +29,10 @@ from .rabbit_record import RabbitRecord
 STEPS = ('', *(f'{PRIORITY_SEPARATOR}{rank}' for rank in range(1, 10)))
 
 
-class LinedMessage(Message):
+class KeyedMessage(Message):
     """Its `delivery_tag` is its tag in the books."""
 
-    def __init__(self, envelope: dict[str, Any], taken: Taken, tasks: Consumer, owner: LinedMessages) -> None:
+    def __init__(self, envelope: dict[str, Any], taken: Taken, tasks: Consumer, owner: KeyedMessages) -> None:
         properties, body = envelope['properties'], envelope.get('body')
         body = body if isinstance(body, str) else ''
         super().__init__(
@@ -63,7 +63,7 @@ class LinedMessage(Message):
         self.reject(requeue=True)
 
 
-class LinedMessages:
+class KeyedMessages:
     """Any thread may settle and compare."""
 
     def __init__(
@@ -76,7 +76,7 @@ class LinedMessages:
         self._calls = calls
         self._screening = screening
         self._done_seconds = done_seconds
-        self._unsettled: dict[str, LinedMessage] = {}
+        self._unsettled: dict[str, KeyedMessage] = {}
         # A worker that has never met such a queue compares nothing.
         self._is_used = False
 
@@ -91,9 +91,9 @@ class LinedMessages:
         envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._in_flight.forget(taken.tag))
         if envelope is None:
             return
-        message = self._unsettled[taken.tag] = LinedMessage(envelope, taken, tasks, self)
+        message = self._unsettled[taken.tag] = KeyedMessage(envelope, taken, tasks, self)
         entry = f'[{taken.text.decode(errors="replace")}, "", {json.dumps(taken.queue)}]'
-        self._calls.note_lined(taken.tag, call_of(message), taken.queue, entry)
+        self._calls.record_keyed(taken.tag, call_of(message), taken.queue, entry)
         try:
             if message.errors:
                 message._reraise_error(tasks.on_decode_error)
@@ -103,7 +103,7 @@ class LinedMessages:
             self.give_up(lambda each: each is message and each.request is None)
             raise
 
-    def settle(self, message: LinedMessage, returns: bool) -> None:
+    def settle(self, message: KeyedMessage, returns: bool) -> None:
         """Never raises: what Redis does not hear now, it hears with a later report."""
         if self._unsettled.pop(message.delivery_tag, None) is None:
             return
@@ -114,12 +114,12 @@ class LinedMessages:
             self._remove(message.delivery_tag)
         self._on_settled()
 
-    def give_up(self, is_meant: Callable[[LinedMessage], bool]) -> None:
+    def give_up(self, is_meant: Callable[[KeyedMessage], bool]) -> None:
         """Returns messages whose tasks have not begun, as they were. Never raises."""
         for tag, message in list(self._unsettled.items()):
             if is_meant(message) and self._unsettled.pop(tag, None) is not None:
                 message._state = 'REQUEUED'
-                self._calls.finish_lined(tag, 0, removes_entry=False)
+                self._calls.finish_keyed(tag, 0, removes_entry=False)
                 self.held.give_up([tag])
         with contextlib.suppress(*REDIS_ERRORS):
             self.compare()
@@ -138,14 +138,14 @@ class LinedMessages:
         # A task that is acknowledged before its end keeps its place, which only `InFlightRecord` sees to.
         is_early = tag in in_flight.early.running
         if is_early:
-            self._calls.finish_lined(tag, self._done_seconds, removes_entry=False)
+            self._calls.finish_keyed(tag, self._done_seconds, removes_entry=False)
             in_flight.forget(tag)
-        elif self._calls.finish_lined(tag, self._done_seconds, removes_entry=True):
+        elif self._calls.finish_keyed(tag, self._done_seconds, removes_entry=True):
             in_flight.held.discard(tag)
             in_flight.to_remove.discard(tag)
 
     def _requeue(self, taken: Taken) -> None:
-        self._calls.finish_lined(taken.tag, 0, removes_entry=False)
+        self._calls.finish_keyed(taken.tag, 0, removes_entry=False)
         envelope = json.loads(taken.text)
         # As kombu marks it on Redis, so that it goes to the back of its line and does not count as cut off.
         headers = envelope['headers'] = envelope.get('headers') or {}

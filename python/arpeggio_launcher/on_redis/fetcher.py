@@ -30,7 +30,7 @@ POLL_SECONDS = 0.1
 MOST_VAIN_WAKES = 3
 
 
-class Taker:
+class Fetcher:
     """Serves the channel for tasks of one connection."""
 
     def __init__(self, consumer: Consumer, in_flight: InFlightRecord, held: HeldMessages) -> None:
@@ -139,8 +139,8 @@ class Taker:
         polls = 'rests' in facts or 'leavesSome' in facts or (is_vain and self._vain_wakes > MOST_VAIN_WAKES)
         is_watched = not polls and self.watch.watch(self._lists_of(set(request.queues) - set(waits)))
         # What waits by its key is in no list, so nothing wakes the worker when it may begin.
-        for_lines = facts.get('againMs', math.inf) / 1000
-        self.due_at = time.monotonic() + min(IDLE_POLL_SECONDS if is_watched else POLL_SECONDS, for_lines, *waits.values())
+        for_key_queues = facts.get('againMs', math.inf) / 1000
+        self.due_at = time.monotonic() + min(IDLE_POLL_SECONDS if is_watched else POLL_SECONDS, for_key_queues, *waits.values())
 
     def _lists_of(self, queues: set[str]) -> list[str]:
         """Those that had a message lately come first, then those without a priority."""

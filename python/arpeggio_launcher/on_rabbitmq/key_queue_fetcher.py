@@ -19,8 +19,8 @@ from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import BELL_KEY, TAKE_FROM_REDIS_LUA
 from .loop_waker import LoopWaker
-from .lined_messages import LinedMessages
-from .parking import queues_with_lines
+from .keyed_messages import KeyedMessages
+from .parking import keyed_queues_of
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
 MOST_AT_ONCE = 64
@@ -36,14 +36,14 @@ class Capacity(NamedTuple):
     at_work: int
 
 
-class LineTaker:
+class KeyQueueFetcher:
     """Serves one connection. `room` says how many messages the worker may take now."""
 
     def __init__(
         self,
         consumer: Consumer,
         in_flight: InFlightRecord,
-        messages: LinedMessages,
+        messages: KeyedMessages,
         orders: Orders,
         capacity: Callable[[], Capacity],
     ) -> None:
@@ -87,7 +87,7 @@ class LineTaker:
 
     def _poll(self) -> None:
         if time.monotonic() >= self._due_at:
-            queues = queues_with_lines(self._consumer, self._orders)
+            queues = keyed_queues_of(self._consumer, self._orders)
             capacity = Capacity(0, 0)
             with contextlib.suppress(*REDIS_ERRORS):
                 capacity = self._capacity() if queues and self._tasks.on_message else capacity
