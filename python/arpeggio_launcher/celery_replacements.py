@@ -39,7 +39,7 @@ from .message_origin import record_origin
 from .on_rabbitmq.existing_queues import ExistingQueues
 from .on_rabbitmq.keyed_intake import KeyedIntake
 from .on_rabbitmq.new_servers import make_exclusive
-from .on_rabbitmq.send_anew import mark_if_republished, return_or_send_anew
+from .on_rabbitmq.republish import mark_if_republished, requeue_or_republish
 from .on_redis.free_slots import FreeSlots
 from .on_redis.intake import RedisIntake
 from .on_redis.lost_connection import mark_as_unbegun
@@ -215,7 +215,7 @@ def _for_a_full_redis(parts: WorkerParts) -> Iterator[Replacement]:
 
 def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:
     yield wrap('kombu.transport.pyamqp:Channel.queue_declare', ExistingQueues(parts.lease).declare_or_accept)
-    yield wrap('kombu.transport.pyamqp:Message.reject', return_or_send_anew)
+    yield wrap('kombu.transport.pyamqp:Message.reject', requeue_or_republish)
     yield wrap('kombu.transport.pyamqp:Message.__init__', mark_if_republished)
 
 

@@ -38,7 +38,7 @@ class Intake(ABC):
         requests, self._isolation.waiting = self._isolation.waiting, []
         for request in [*requests, *self.rate_limits.take_all()]:
             state.task_ready(request)
-            self.give_up(request)
+            self.abandon(request)
         return on_close(consumer)
 
     def adjust_capacity(self, consumer: Consumer, change: int) -> None:
@@ -67,7 +67,7 @@ class Intake(ABC):
         """The worker has stopped, and its books are about to be closed."""
 
     @abstractmethod
-    def give_up(self, request: Request) -> None:
+    def abandon(self, request: Request) -> None:
         """Lets any worker run the message of a task that had not begun when the connection ended."""
 
     @abstractmethod
@@ -87,7 +87,7 @@ class Intake(ABC):
         """The queue from which the request's message came."""
 
     @abstractmethod
-    def is_handed_over(self, request: Request) -> bool:
+    def is_dispatched(self, request: Request) -> bool:
         """Whether a reserved request has left the intake for Celery's pool."""
 
     @abstractmethod

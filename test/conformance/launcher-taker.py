@@ -46,7 +46,7 @@ class Worker:
             self.in_flight.forget(tag)
 
     def hand_back(self, tags):
-        self.held.give_up(tags)
+        self.held.abandon(tags)
         self.held.compare_record(list_of)
 
     def close(self):

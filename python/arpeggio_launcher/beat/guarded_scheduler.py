@@ -48,7 +48,7 @@ class GuardedScheduler:
         self._go_on()
         try:
             if self._sender.hold():
-                self._order_anew()
+                self._rebuild_heap()
             if time.monotonic() >= self._tick_at:
                 self._tick(tick)
                 self._record_saved_one_offs()
@@ -151,7 +151,7 @@ class GuardedScheduler:
                 if not entry.is_due()[0]:
                     self._sender.move(name, after_deadline(cursor, entry, moment))
 
-    def _order_anew(self) -> None:
+    def _rebuild_heap(self) -> None:
         self._one_offs.take()  # Another pod may have sent them since.
         self._scheduler._heap = None
         self._tick_at = 0

@@ -48,7 +48,7 @@ class Waiting(NamedTuple):
 class RabbitIntake(Intake):
     # Celery's consumer, and what it would do with a request. Both are known once the worker has connected.
     _consumer: Consumer = None
-    _hand_over: Callable[[Request], None]
+    _dispatch: Callable[[Request], None]
 
     def __init__(self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, start_of_results: str) -> None:
         super().__init__(pod, orders, isolation)
@@ -61,13 +61,13 @@ class RabbitIntake(Intake):
         self._limits = QueueLimits(self._in_flight, orders)
         self._subscriptions = Subscriptions(None, self._limits)
         # With a higher prefetch tasks may wait here. Nobody else sees them, and after a minute they count as lost.
-        self._give_back_seconds = SURPLUS_SECONDS if pod.prefetch == 1 else pod.options.get('hoardSeconds') or 30
+        self._requeue_seconds = SURPLUS_SECONDS if pod.prefetch == 1 else pod.options.get('hoardSeconds') or 30
         # RabbitMQ closes the connection of a worker that holds a message for long, by default for half an hour.
         self._release_seconds = pod.options.get('holdSeconds') or 600
         # Requests without a free slot, and those that must not run yet.
         self._surplus: list[Waiting] = []
         self._blocked: list[Waiting] = []
-        self._handed_over: WeakSet[Request] = WeakSet()
+        self._dispatched: WeakSet[Request] = WeakSet()
         self._released: WeakSet[Request] = WeakSet()
         # Requests that Celery would have forgotten although its pool will run them.
         self._remembered: WeakSet[Request] = WeakSet()
@@ -75,7 +75,7 @@ class RabbitIntake(Intake):
 
     def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
         if self._consumer is not consumer:
-            self._consumer, self._hand_over = consumer, consumer.on_task_request
+            self._consumer, self._dispatch = consumer, consumer.on_task_request
             consumer.on_task_request = self._take
         self._surplus, self._blocked = [], []
         self._subscriptions = Subscriptions(None, self._limits)
@@ -93,7 +93,7 @@ class RabbitIntake(Intake):
             if request in state.reserved_requests:
                 continue  # It runs.
             if self._is_discarded(request):
-                self.give_up(request)  # Otherwise its copy would wait for this worker for ever.
+                self.abandon(request)  # Otherwise its copy would wait for this worker for ever.
             else:
                 self._remembered.add(request)
                 state.task_reserved(request)
@@ -102,7 +102,7 @@ class RabbitIntake(Intake):
     def adjust_capacity(self, consumer: Consumer, change: int) -> None:
         """See `_pass_by_waiting`. A new subscription for each such task would bring a whole prefetch count each."""
 
-    def give_up(self, request: Request) -> None:
+    def abandon(self, request: Request) -> None:
         self.held.remove(request.message)
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
@@ -121,8 +121,8 @@ class RabbitIntake(Intake):
     def queue_of(self, request: Request) -> str:
         return origin_of(request.message)
 
-    def is_handed_over(self, request: Request) -> bool:
-        return request in self._handed_over
+    def is_dispatched(self, request: Request) -> bool:
+        return request in self._dispatched
 
     def work_waits(self, consumer: Consumer) -> bool:
         """Asks RabbitMQ only after a lost connection: until the next task it is not sure that the worker listens."""
@@ -151,15 +151,15 @@ class RabbitIntake(Intake):
         """Runs a task, or keeps it for a moment."""
         if request.message.channel.connection is None:
             state.task_ready(request)  # It will come again.
-        elif self._is_full() and _may_give_back(request):
+        elif self._is_full() and _may_requeue(request):
             # A message that may not go back waits in the pool instead, where the books have it.
             self._surplus.append(Waiting(request, since or time.monotonic()))
         elif self._enter(request):
             self._begin(request)
 
     def _begin(self, request: Request) -> None:
-        self._handed_over.add(request)
-        self._hand_over(request)
+        self._dispatched.add(request)
+        self._dispatch(request)
 
     def _enter(self, request: Request) -> bool:
         """Enters the message into the books if its task may begin. Otherwise keeps, drops or returns it."""
@@ -197,14 +197,14 @@ class RabbitIntake(Intake):
 
     def _leave_shut_queue(self, request: Request, queue: str) -> None:
         self._subscriptions.leave(queue)
-        if _may_give_back(request):
-            _give_back(request)
+        if _may_requeue(request):
+            _requeue(request)
         else:
             self._blocked.append(Waiting(request, time.monotonic()))
 
     def _in_work(self) -> list[Request]:
-        handed_over = [each for each in snapshot_of(state.reserved_requests) if each in self._handed_over]
-        return [each for each in handed_over if each not in self._remembered or self._holds(each)]
+        dispatched = [each for each in snapshot_of(state.reserved_requests) if each in self._dispatched]
+        return [each for each in dispatched if each not in self._remembered or self._holds(each)]
 
     def _holds(self, request: Request) -> bool:
         return self.held.has(request.message)
@@ -229,7 +229,7 @@ class RabbitIntake(Intake):
                 self._retry_waiting()
                 self._pass_by_waiting(subscriptions)
                 self._listen_if_free(subscriptions)
-                self._give_back_surplus()
+                self._requeue_surplus()
                 if self._surplus:
                     seconds = min(seconds, max(0.005, (time.monotonic() - self._surplus[0].since) / 10))
         self._consumer.timer.call_after(seconds, self._maintain, (subscriptions,))
@@ -265,21 +265,21 @@ class RabbitIntake(Intake):
         else:
             subscriptions.listen()
 
-    def _give_back_surplus(self) -> None:
+    def _requeue_surplus(self) -> None:
         """Another worker may have a free slot."""
         for waiting in list(self._surplus):
-            if time.monotonic() - waiting.since >= self._give_back_seconds:
+            if time.monotonic() - waiting.since >= self._requeue_seconds:
                 self._surplus.remove(waiting)
-                _give_back(waiting.request)
+                _requeue(waiting.request)
 
 
-def _may_give_back(request: Request) -> bool:
+def _may_requeue(request: Request) -> bool:
     """A new call that equals an earlier one would come again as a copy of that, and be dropped."""
     returns: int = request.message.headers.get('x-delivery-count') or 0
     return returns < MOST_RETURNS and not may_be_repeated_call(request.message)
 
 
-def _give_back(request: Request) -> None:
+def _requeue(request: Request) -> None:
     state.task_ready(request)
-    request.message.is_unbegun = True  # See `send_anew.py`.
+    request.message.is_unbegun = True  # See `republish.py`.
     request.message.reject(requeue=True)

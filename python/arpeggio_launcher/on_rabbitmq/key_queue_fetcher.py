@@ -155,6 +155,6 @@ class KeyQueueFetcher:
                 self._messages.deliver(left.pop(0), self._tasks)
         finally:
             if left:
-                self._messages.held.give_up(each.tag for each in left)
+                self._messages.held.abandon(each.tag for each in left)
             if self._waker.is_closed:
                 self._connection.disconnect()

@@ -65,14 +65,14 @@ class KeyedIntake(RabbitIntake):
         self._stop_taking()
         self._parking.doubt_acknowledgements()
         closed = super().settle_broken_connection(on_close, consumer)
-        self._keyed.give_up(lambda message: message.request is None)  # Such a message waits in Celery's timer.
+        self._keyed.abandon(lambda message: message.request is None)  # Such a message waits in Celery's timer.
         return closed
 
-    def give_up(self, request: Request) -> None:
+    def abandon(self, request: Request) -> None:
         if _is_keyed(request):
-            self._keyed.give_up(lambda message: message is request.message)
+            self._keyed.abandon(lambda message: message is request.message)
         else:
-            super().give_up(request)
+            super().abandon(request)
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
         fetcher = self._fetcher
@@ -103,7 +103,7 @@ class KeyedIntake(RabbitIntake):
     def end(self) -> None:
         # What a cold shutdown may have cut off is left to the operator, which knows when the task has stopped.
         if state.should_terminate is None:
-            self._keyed.give_up(lambda message: not (message.request and message.request.time_start))
+            self._keyed.abandon(lambda message: not (message.request and message.request.time_start))
         super().end()
 
     def _take(self, request: Request, since: float | None = None) -> None:

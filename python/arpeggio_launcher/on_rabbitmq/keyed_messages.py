@@ -100,7 +100,7 @@ class KeyedMessages:
             else:
                 tasks.on_message(message)
         except Exception:
-            self.give_up(lambda each: each is message and each.request is None)
+            self.abandon(lambda each: each is message and each.request is None)
             raise
 
     def settle(self, message: KeyedMessage, returns: bool) -> None:
@@ -114,13 +114,13 @@ class KeyedMessages:
             self._remove(message.delivery_tag)
         self._on_settled()
 
-    def give_up(self, is_meant: Callable[[KeyedMessage], bool]) -> None:
+    def abandon(self, is_meant: Callable[[KeyedMessage], bool]) -> None:
         """Returns messages whose tasks have not begun, as they were. Never raises."""
         for tag, message in list(self._unsettled.items()):
             if is_meant(message) and self._unsettled.pop(tag, None) is not None:
                 message._state = 'REQUEUED'
                 self._calls.finish_keyed(tag, 0, removes_entry=False)
-                self.held.give_up([tag])
+                self.held.abandon([tag])
         with contextlib.suppress(*REDIS_ERRORS):
             self.compare()
 
@@ -154,6 +154,6 @@ class KeyedMessages:
         if count_in(headers, DELIVERIES_HEADER) is None:
             headers[DELIVERIES_HEADER] = [headers.get('retries') or 0, 0]
         try:
-            self.held.hand_back(taken.tag, taken.queue, taken.queue, json.dumps(envelope).encode())
+            self.held.requeue(taken.tag, taken.queue, taken.queue, json.dumps(envelope).encode())
         except REDIS_ERRORS:
-            self.held.give_up([taken.tag])
+            self.held.abandon([taken.tag])

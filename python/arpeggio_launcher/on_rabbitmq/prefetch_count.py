@@ -43,12 +43,12 @@ class PrefetchCount(QoS):
     def update(self) -> None:
         count = min(self.value, self._most)
         has_grown = count > self._subscriptions.prefetch_count
-        must_listen_anew = has_grown or (self._has_kept_more and self.value > self._most)
+        must_resubscribe = has_grown or (self._has_kept_more and self.value > self._most)
         self._has_kept_more, self.prev = False, self.value
         if has_grown:
             self.callback(prefetch_count=count)
             self._subscriptions.prefetch_count = count
-        if must_listen_anew and not self._subscriptions.is_stopped:
+        if must_resubscribe and not self._subscriptions.is_stopped:
             for queue in list(self._subscriptions.consumer._active_tags):
                 self._subscriptions.leave(queue)
             with contextlib.suppress(*REDIS_ERRORS):  # The intake tries again.

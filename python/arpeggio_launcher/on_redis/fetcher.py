@@ -113,7 +113,7 @@ class Fetcher:
                 delivered += 1
                 deliver(taken)
         except BaseException:
-            self._held.give_up(each.tag for each in messages[delivered:])
+            self._held.abandon(each.tag for each in messages[delivered:])
             raise
         finally:
             self.request = None

@@ -49,7 +49,7 @@ class HeldMessages:
         self._void_key = in_flight.prefix + shared.VOID_KEY + in_flight.incarnation
         self._worker = {round_robin: self._worker_input(round_robin, uses_wake_lists) for round_robin in (False, True)}
         self._list_tags = in_flight.client.register_script(shared.LIST_TAGS_LUA)
-        self._hand_back = in_flight.client.register_script(shared.HAND_BACK_LUA)
+        self._requeue_script = in_flight.client.register_script(shared.HAND_BACK_LUA)
         # Of the tags below this number, `InFlightRecord.held` has those that the worker holds. Others are on their way.
         self._known_below = 0
         self._void_below = 0
@@ -91,10 +91,10 @@ class HeldMessages:
         """Redis may have moved messages into the books for it, or may still do so."""
         if self.request:
             self._known_below = self._void_below = self.request.first + self.request.most
-            self.give_up([])
+            self.abandon([])
             self.request = None
 
-    def give_up(self, tags: Iterable[str]) -> None:
+    def abandon(self, tags: Iterable[str]) -> None:
         """If the books still have these messages, the next comparison returns them to their queues."""
         self._in_flight.held.difference_update(tags)
         self._doubts += 1
@@ -119,14 +119,14 @@ class HeldMessages:
                     in_flight.forget(tag)
                 elif entry:
                     text = _text_in(entry)
-                    self.hand_back(tag, queue, list_of(queue, text), text)
+                    self.requeue(tag, queue, list_of(queue, text), text)
             self._compared = state
 
-    def hand_back(self, tag: str, queue: str, list_name: str, text: bytes) -> None:
+    def requeue(self, tag: str, queue: str, list_name: str, text: bytes) -> None:
         """Moves a message from the books to the front of a list."""
         in_flight = self._in_flight
         move = [tag, in_flight.prefix + list_name, in_flight.prefix + shared.BELL_KEY + queue, text]
-        self._hand_back(keys=[in_flight.messages_key, in_flight.index_key], args=move)
+        self._requeue_script(keys=[in_flight.messages_key, in_flight.index_key], args=move)
         in_flight.held.discard(tag)
 
     def _unknown(self) -> list[tuple[str, str]]:

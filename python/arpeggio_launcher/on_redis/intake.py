@@ -54,7 +54,7 @@ class RedisIntake(Intake):
             fetcher.abandon_request()
             fetcher.acks.send_alone()
             fetcher.watch.close()
-            self._held.give_up([])  # The next connection may lead to another server.
+            self._held.abandon([])  # The next connection may lead to another server.
         with contextlib.suppress(*REDIS_ERRORS):
             self.compare_record()
 
@@ -108,7 +108,7 @@ class RedisIntake(Intake):
         fetcher = self.fetcher
         return fetcher if fetcher and fetcher.channel in poller._channels else None
 
-    def give_up(self, request: Request) -> None:
+    def abandon(self, request: Request) -> None:
         """kombu moves the message from the books to its queue."""
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
@@ -118,7 +118,7 @@ class RedisIntake(Intake):
             if not request.task.acks_late:
                 self._in_flight.acknowledged_early.append(tag)
         elif request.message.channel.closed:
-            self._held.give_up([tag])
+            self._held.abandon([tag])
 
     def may_still_receive(self) -> bool:
         return bool(self._held.request) or self._held.is_unsure()
@@ -130,7 +130,7 @@ class RedisIntake(Intake):
     def queue_of(self, request: Request) -> str:
         return routing_key_of(request, self._pod)
 
-    def is_handed_over(self, request: Request) -> bool:
+    def is_dispatched(self, request: Request) -> bool:
         return True
 
     def work_waits(self, consumer: Consumer) -> bool:
@@ -195,7 +195,7 @@ class RedisIntake(Intake):
             channel.connection._deliver(envelope, taken.queue)
         except BaseException:
             if self._delivering:
-                self._held.give_up([taken.tag])
+                self._held.abandon([taken.tag])
             raise
         if self._delivering:  # The application has declared the queue with `no_ack`.
             self._in_flight.forget(taken.tag)

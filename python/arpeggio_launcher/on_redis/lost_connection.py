@@ -53,7 +53,7 @@ class LostConnection:
             return None
         finally:
             self._is_restoring = False
-            self._held.give_up(tags)
+            self._held.abandon(tags)
 
     def keep_key_queue_position(
         self, restore: Callable[..., Any], channel: Channel, payload: dict[str, Any], *args: Any, **kwargs: Any
@@ -87,7 +87,7 @@ class LostConnection:
                 self._in_flight.held.discard(tag)
             except Exception:  # The channel has ended while the task ran.
                 virtual.QoS.ack(qos, tag)
-                self._held.give_up([tag])
+                self._held.abandon([tag])
             finally:
                 self._requeued_tag = None
 

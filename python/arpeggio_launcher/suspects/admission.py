@@ -123,7 +123,7 @@ class Admission:
 
     def _others_beside(self, request: Request) -> int:
         return sum(
-            each is not request and each not in self.isolation.waiting and self.intake.is_handed_over(each)
+            each is not request and each not in self.isolation.waiting and self.intake.is_dispatched(each)
             for each in list(state.reserved_requests)
         )
 

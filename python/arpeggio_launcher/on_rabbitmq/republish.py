@@ -20,7 +20,7 @@ CONFIRM_SECONDS = 5
 PROPERTIES = ('correlation_id', 'reply_to', 'priority', 'message_id', 'type')
 
 
-def return_or_send_anew(reject: Callable[..., None], message: Message, requeue: bool = False) -> None:
+def requeue_or_republish(reject: Callable[..., None], message: Message, requeue: bool = False) -> None:
     # A task that rejects its own message must meet the delivery limit, or it would repeat for ever. Without its
     # connection, RabbitMQ has returned the message already.
     if not (hasattr(message, 'is_unbegun') and message.headers.get('x-delivery-count') and message.channel.connection):
