@@ -20,9 +20,9 @@ RUN_TASK = 'arpeggio.run'
 CANVASES_WORD = 4
 # `core/celery/result-expiry.ts`. Not a setting of the run, which an older operator would refuse.
 EXPIRES_HEADER = 'arpeggio_result_expires'
-ASK_EVERY_SECONDS = 5
+CHECK_INTERVAL_SECONDS = 5
 # `sentCanvasBytes` in `core/base/limits.ts`. The operator reads no longer message, so it could not end its ids.
-MOST_MIB = 47
+MAX_MIB = 47
 
 
 class RunMessage(NamedTuple):
@@ -47,7 +47,7 @@ class CanvasQueue:
 
     def require_reader(self, producer: Any) -> None:
         """A canvas in a queue that nobody reads would stay PENDING for ever."""
-        if time.monotonic() - self._asked_at >= ASK_EVERY_SECONDS:
+        if time.monotonic() - self._asked_at >= CHECK_INTERVAL_SECONDS:
             with self._app.producer_or_acquire(producer) as acquired:
                 connection = acquired.connection
                 try:
@@ -93,8 +93,8 @@ class CanvasQueue:
             run_id, RUN_TASK, [canvas], kwargs, ignore_result=True, argsrepr='(...)', kwargsrepr='{...}'
         )
         text = serialization.dumps(body, serializer='json')[2]
-        if len(text) > MOST_MIB * 2**20:
-            raise UnsupportedCanvas(f'it is more than {MOST_MIB} MiB long as JSON')
+        if len(text) > MAX_MIB * 2**20:
+            raise UnsupportedCanvas(f'it is more than {MAX_MIB} MiB long as JSON')
         headers = {**headers, EXPIRES_HEADER: self._expiry(), **more_headers}
         delivery = {'exchange': '', 'routing_key': self._name, 'delivery_mode': 2}
         return RunMessage(run_id, text, {**delivery, 'headers': headers, **properties})

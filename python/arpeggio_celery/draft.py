@@ -62,13 +62,13 @@ class Draft:
         self._captured.append((name, tuple(args or ()), dict(kwargs or {}), options))
         return app.AsyncResult(options.get('task_id'))
 
-    def complete(self, is_errback: bool, is_sent_at_once: bool) -> None:
+    def complete(self, is_errback: bool, is_sent_immediately: bool) -> None:
         """Gives the call the arguments and options of its message. Raises what Celery would raise for it."""
         call, task = self._call, task_of(self._call)
         name = call.sig.task
         needs_result = f'apply_async or the router of {name} needs the result of the step before'
         try:
-            apply = functools.partial(self._apply, task, is_errback and _is_called_inline(task), is_sent_at_once)
+            apply = functools.partial(self._apply, task, is_errback and _is_called_inline(task), is_sent_immediately)
             modules = _modules_with_hooks(self._app, task)
             call.has_hooks = bool(modules)
             if modules:
@@ -80,14 +80,14 @@ class Draft:
             _, args, call.kwargs, options = self._captured[0]
             call.options = self._routed(task, args, options)
         except Exception as error:
-            if is_sent_at_once or isinstance(error, UnsupportedCanvas):
+            if is_sent_immediately or isinstance(error, UnsupportedCanvas):
                 raise
             raise UnsupportedCanvas(f'{needs_result}, or raises {type(error).__name__}') from error
         if self._input and (self._input[0].is_read or not args or args[0] is not self._input[0]):
             raise UnsupportedCanvas(needs_result)
         call.args = args[len(self._input) :]
 
-    def _apply(self, task: Task | None, is_called_inline: bool, is_sent_at_once: bool) -> None:
+    def _apply(self, task: Task | None, is_called_inline: bool, is_sent_immediately: bool) -> None:
         call = self._call
         args, options = (*self._input, *call.args), {**call.options, 'producer': self}
         if options.get('headers'):
@@ -99,7 +99,7 @@ class Draft:
                 return
             except TypeError:
                 # With wrong arguments a later step fails when it is due, as it does in Celery.
-                if is_sent_at_once or _takes(task, args, call.kwargs):
+                if is_sent_immediately or _takes(task, args, call.kwargs):
                     raise
         declared = {} if task is None else task._get_exec_options()
         self._app.send_task(call.sig.task, args, call.kwargs, **{**declared, **options})

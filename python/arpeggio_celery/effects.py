@@ -38,7 +38,7 @@ ONLOOKERS = (
     'zoneinfo.', 'pytz.', 'dateutil.tz.', 'tzlocal.',
 )  # fmt: skip
 # A hook that catches everything and tries again for ever must not hang.
-MOST_STOPS = 100
+MAX_STOPS = 100
 OWN = ('celery.', 'arpeggio_celery.', 'arpeggio_launcher.')
 
 
@@ -104,7 +104,7 @@ class _Watch:
 
     def end(self, tracer: Any) -> None:
         """`tracer` is the trace function that the thread had before, such as that of a debugger."""
-        self._stops = MOST_STOPS
+        self._stops = MAX_STOPS
         sys.setprofile(None)
         if self.effect:
             sys.settrace(tracer)
@@ -119,7 +119,7 @@ class _Watch:
         sys.settrace(lambda *_: None)  # Without one, the frames' own functions are not called.
 
     def _on_exception(self, _frame: FrameType, event: str, _value: Any) -> Any:
-        if event == 'exception' and self._stops < MOST_STOPS:
+        if event == 'exception' and self._stops < MAX_STOPS:
             sys.setprofile(self.see)
         return self._on_exception
 

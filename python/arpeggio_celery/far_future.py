@@ -9,12 +9,12 @@ from celery.utils.time import maybe_iso8601, maybe_make_aware
 from .steps import Call
 from .unsupported import UnsupportedCanvas
 
-MOST_DAYS = 490
+MAX_DAYS = 490
 
 
 def require_within_reach(call: Call) -> None:
-    if wait_of(call) > timedelta(days=MOST_DAYS):
-        raise UnsupportedCanvas(f'the task {call.sig.task} is due in more than {MOST_DAYS} days')
+    if wait_of(call) > timedelta(days=MAX_DAYS):
+        raise UnsupportedCanvas(f'the task {call.sig.task} is due in more than {MAX_DAYS} days')
 
 
 def wait_of(call: Call) -> timedelta:

@@ -11,15 +11,15 @@ import pytest
 from celery import signals
 
 # Celery sets no limit for a task with `acks_late`, and no time passes in between.
-MOST_REQUEUES = 100
-MOST_SENT = 2_000
+MAX_REQUEUES = 100
+DEFAULT_MAX_SENT = 2_000
 
 
 class EndlessTasks:
     """Watches one move of a run."""
 
     def __init__(self, most_sent: int) -> None:
-        self._most_sent = most_sent
+        self._max_sent = most_sent
         self._sent: Counter[str] = Counter()
 
     @contextlib.contextmanager
@@ -36,12 +36,12 @@ class EndlessTasks:
             undo()
 
     def objection_to(self, job: dict[str, Any]) -> str | None:
-        if job['requeues'] > MOST_REQUEUES:
-            return f'a task was put back {MOST_REQUEUES} times; let it end, or replace it'
-        if sum(self._sent.values()) <= self._most_sent:
+        if job['requeues'] > MAX_REQUEUES:
+            return f'a task was put back {MAX_REQUEUES} times; let it end, or replace it'
+        if sum(self._sent.values()) <= self._max_sent:
             return None
         [(name, _)] = self._sent.most_common(1)
-        what = f'tasks have sent or retried more than {self._most_sent} tasks, most often {name}'
+        what = f'tasks have sent or retried more than {self._max_sent} tasks, most often {name}'
         return f'{what}; let that end, replace it, or raise the option most_sent'
 
     def _count(self, sender: str, **_: object) -> None:

@@ -14,14 +14,14 @@ from typing import Any, Iterator
 from .program import FOLDER, ProgramUnusable, command_for
 
 # The path of a socket has at most 103 bytes on macOS.
-LONGEST_PARENT = 80
+MAX_PARENT_PATH_BYTES = 80
 
 
 class Engine:
     def __init__(self) -> None:
         command = command_for('pytest.mjs')
         _import_bundled('arpeggio_local.runner')
-        fits = len(os.fsencode(tempfile.gettempdir())) <= LONGEST_PARENT
+        fits = len(os.fsencode(tempfile.gettempdir())) <= MAX_PARENT_PATH_BYTES
         self._folder = tempfile.mkdtemp(prefix='arpeggio-', dir=None if fits else '/tmp')
         self._socket = os.path.join(self._folder, 'link')
         # In a session of its own, so that Ctrl-C at a debugger's prompt does not end it.

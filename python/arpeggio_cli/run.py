@@ -67,7 +67,7 @@ class Run:
 
     def __init__(self, engine: Engine, number: int, app: Celery, stubs: Stubs, most_sent: int) -> None:
         self.clock = Clock(self._move)
-        self._engine, self._number, self._app, self._most_sent = engine, number, app, most_sent
+        self._engine, self._number, self._app, self._max_sent = engine, number, app, most_sent
         self._recorder = Recorder(app, stubs)
         self._states: dict[str, str] = {}
         self._is_broken = False
@@ -135,7 +135,7 @@ class Run:
         from arpeggio_local import link
         from arpeggio_local.runner import Runner
 
-        endless = EndlessTasks(self._most_sent)
+        endless = EndlessTasks(self._max_sent)
         with self._engine.linked(), embedded(self._app), self._recorder.around_tasks(), endless.watching():
             runner = Runner(self._app, lets_through=OUTCOMES_OF_TESTS)
             try:

@@ -15,7 +15,7 @@ from kombu.utils.json import dumps
 
 from .borrowed_app import app_with_tasks
 from .calls import Call
-from .endless_tasks import MOST_SENT
+from .endless_tasks import DEFAULT_MAX_SENT
 from .engine import Engine
 from .run import Clock, Duration, Failure, Handler, Run, WorkflowError, duration_for_engine, name_of
 
@@ -89,7 +89,7 @@ class Workflows:
         answer = self._engine.ask('start', order=order)
         if 'refusal' in answer:
             raise WorkflowError(answer['refusal'])
-        return Run(self._engine, answer['run'], loaded, stubs, most_sent or MOST_SENT)
+        return Run(self._engine, answer['run'], loaded, stubs, most_sent or DEFAULT_MAX_SENT)
 
     def _source_of(self, workflow: GivenWorkflow) -> dict[str, str]:
         __tracebackhide__ = True

@@ -15,7 +15,7 @@ from arpeggio_celery.destination import NoSingleQueue, queue_of
 from .shared_with_operator import ROUTE_ATTRIBUTE
 
 # A router may ask a server for each task. The worker waits so long for all answers before it starts.
-MOST_SECONDS = 10
+MAX_SECONDS = 10
 
 
 class AppRoutes:
@@ -40,7 +40,7 @@ class AppRoutes:
 
         asking = threading.Thread(target=ask, daemon=True)
         asking.start()
-        asking.join(MOST_SECONDS)
+        asking.join(MAX_SECONDS)
         is_late.set()
         self.tasks = {name: answers.get(name, {'doubt': 'the router is too slow to be asked'}) for name in tasks}
 

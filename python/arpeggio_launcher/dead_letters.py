@@ -12,12 +12,12 @@ from .in_flight_record import InFlightRecord
 def keep_dead_letter(in_flight: InFlightRecord, queue: str, reason: str, why: str, text: str) -> None:
     """`text` is the message as it would be in a Redis list."""
     client = in_flight.client
-    most = int(client.hget(in_flight.prefix + shared.KEPT_FAILURES_KEY, queue) or shared.MOST_DEAD_LETTERS)
+    limit = int(client.hget(in_flight.prefix + shared.KEPT_FAILURES_KEY, queue) or shared.MOST_DEAD_LETTERS)
     at = time.strftime('%Y-%m-%dT%H:%M:%S.000Z', time.gmtime())
     key = in_flight.prefix + shared.DEAD_LETTERS_KEY + queue
     with client.pipeline() as pipe:
         pipe.lpush(key, json.dumps({'reason': reason, 'message': why, 'at': at, 'text': text}))
-        pipe.ltrim(key, 0, most - 1).execute()
+        pipe.ltrim(key, 0, limit - 1).execute()
 
 
 def message_in(entry: str) -> str:

@@ -9,12 +9,12 @@ import sys
 
 # These must neither be opened to the worker as a whole, nor be hidden by a volume.
 SYSTEM_FOLDERS = ('/', '/etc', '/home', '/opt', '/run', '/usr', '/usr/local', '/var', '/var/lib', '/var/run')
-MOST_CAUSES = 10
+MAX_CAUSES = 10
 
 
 def advice_on_rights(error: BaseException | None) -> str | None:
     """None for other errors. Logging and Django wrap the refusal in errors of their own."""
-    for _ in range(MOST_CAUSES):
+    for _ in range(MAX_CAUSES):
         if isinstance(error, OSError) and error.errno == errno.EACCES and error.filename:
             return _advice(os.path.abspath(str(error.filename)))
         error = error and (error.__cause__ or error.__context__)

@@ -27,7 +27,7 @@ from .redis_errors import REDIS_ERRORS
 from .servers import Servers
 from .suspects.causes import record_start
 
-MOST_REMEMBERED = 10_000
+MAX_REMEMBERED = 10_000
 FORGET = "redis.call('HDEL', KEYS[1], ARGV[1]) redis.call('ZREM', KEYS[2], ARGV[1])"
 
 
@@ -49,7 +49,7 @@ class InFlightRecord:
         # With Redis as broker: the tags of the messages that the worker really holds.
         self.held: set[str] = set()
         # The latest tags of tasks that must never run twice, also if Redis forgets their acknowledgement.
-        self.acknowledged_early: deque[str] = deque(maxlen=MOST_REMEMBERED)
+        self.acknowledged_early: deque[str] = deque(maxlen=MAX_REMEMBERED)
         self.early = EarlyAckPermits(client, prefix + shared.EARLY_TAGS_KEY + self.messages_key)
         # Tags of ended tasks whose entries are still there. The next report removes them.
         self.to_remove: set[str] = set()

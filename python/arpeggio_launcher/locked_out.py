@@ -22,7 +22,7 @@ from .shared_with_operator import LOCKED_OUT_SECONDS
 # When the present series of refusals began, and the time of the last one.
 TIMES = struct.Struct('dd')
 # Celery waits up to ten seconds between two attempts.
-LONGEST_GAP_SECONDS = 15
+MAX_GAP_SECONDS = 15
 
 
 class LockedOut:
@@ -34,11 +34,11 @@ class LockedOut:
         if get_current_worker_task() is None:
             return
         now, (since, last) = time.monotonic(), TIMES.unpack_from(self._times)
-        TIMES.pack_into(self._times, 0, now if now - last > LONGEST_GAP_SECONDS else since, now)
+        TIMES.pack_into(self._times, 0, now if now - last > MAX_GAP_SECONDS else since, now)
 
     def give_up_if_due(self) -> None:
         since, last = TIMES.unpack_from(self._times)
-        is_locked_out = last - since >= LOCKED_OUT_SECONDS and time.monotonic() - last <= LONGEST_GAP_SECONDS
+        is_locked_out = last - since >= LOCKED_OUT_SECONDS and time.monotonic() - last <= MAX_GAP_SECONDS
         if not is_locked_out or not is_shutting_down():
             return
         report_termination(

@@ -30,8 +30,8 @@ REJECTING = {
     'acks_on_timeout': False,
     'reject_on_worker_lost': True,
 }
-MOST_NAMES = 30
-MOST_CHARACTERS = 100
+MAX_NAMES = 30
+MAX_CHARACTERS = 100
 
 
 def replaced_in(conf: Settings, in_pool: Mapping[str, Any]) -> set[str]:
@@ -55,7 +55,7 @@ def notices_of(app: Celery, pod: Pod, replaced: set[str], app_acks_late: bool) -
         'SettingsReplaced': replaced,
     }
     return {
-        reason: [name[:MOST_CHARACTERS] for name in sorted(names)[:MOST_NAMES]]
+        reason: [name[:MAX_CHARACTERS] for name in sorted(names)[:MAX_NAMES]]
         for reason, names in found.items()
         if names
     }

@@ -18,7 +18,7 @@ from .redis_errors import REDIS_ERRORS
 from .shared_with_operator import STORE_IF_FREE_LUA
 
 # A script gets a copy of its arguments, and Redis serves nobody else meanwhile.
-MOST_BYTES = 1 << 16
+MAX_BYTES = 1 << 16
 # The methods that are passed by. A later release may do more in them.
 PASSED_BY = ('_store_result', '_get_task_meta_for', 'get', '_set_with_state', 'set', '_set')
 IS_KNOWN_RELEASE = VERSION[:2] <= (5, 7)
@@ -54,7 +54,7 @@ class OneTripResults:
 
     def _write(self, backend: RedisBackend, key: bytes, meta: Mapping[str, Any]) -> None:
         text = backend.encode(meta)
-        if len(text) > MOST_BYTES:
+        if len(text) > MAX_BYTES:
             stored = backend.get(key)
         else:
             keys = [key, self._second_keys[key]] if key in self._second_keys else [key]

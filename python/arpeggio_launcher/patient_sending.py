@@ -29,9 +29,9 @@ LEAVE_AFTER_SECONDS = 10
 # For so long after a message was left, the next ones for its queue follow without an attempt. A group has many.
 FOLLOW_SECONDS = 5
 PAUSE_STEP_SECONDS = 0.2
-LONGEST_PAUSE_SECONDS = 2
+MAX_PAUSE_SECONDS = 2
 # If one queue of an exchange is full, the others get a copy with each attempt.
-MOST_REFUSALS = 30
+MAX_REFUSALS = 30
 
 
 class PatientSending:
@@ -67,7 +67,7 @@ class PatientSending:
                 sent = _publish_once(producer, body, options)
             except Exception as error:
                 refusals += isinstance(error, MessageNacked) and bool(options.get('exchange'))
-                if not may_pass(error, producer) or refusals > MOST_REFUSALS:
+                if not may_pass(error, producer) or refusals > MAX_REFUSALS:
                     raise
                 disconnect(producer)
                 is_late = queue in self._left_at or time.monotonic() - began >= self._leave_after_seconds
@@ -81,7 +81,7 @@ class PatientSending:
                 self._left_at.pop(queue, None)
                 return sent
             time.sleep(pause)
-            pause = min(pause + PAUSE_STEP_SECONDS, LONGEST_PAUSE_SECONDS)
+            pause = min(pause + PAUSE_STEP_SECONDS, MAX_PAUSE_SECONDS)
 
     def _leave(self, body: object, options: dict[str, Any]) -> bool:
         try:

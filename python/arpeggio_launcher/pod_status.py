@@ -8,7 +8,7 @@ from .shared_with_operator import UNFIT_EXIT_CODE
 
 TERMINATION_LOG = '/dev/termination-log'
 # The kubelet keeps 4,096 bytes.
-MOST_CHARACTERS = 4000
+MAX_CHARACTERS = 4000
 
 
 def log(line: str) -> None:
@@ -31,7 +31,7 @@ def report_termination(reason: str, sentence: str) -> None:
     """Says why the container is about to end. `kubectl describe pod` and the pool's status show it."""
     text = reason + ': ' + ' '.join(sentence.split())
     log(text)
-    _write(text[:MOST_CHARACTERS])
+    _write(text[:MAX_CHARACTERS])
 
 
 def refuse(reason: str, sentence: str) -> NoReturn:

@@ -22,7 +22,7 @@ from .running_tasks import is_merged
 # Remote control may have raised the rate.
 RECHECK_SECONDS = 1
 # Stands for a `worker_prefetch_multiplier` of 0, with which Celery holds any number of messages.
-LARGEST_MULTIPLIER = 1000
+MAX_MULTIPLIER = 1000
 
 
 class RateLimits:
@@ -45,7 +45,7 @@ class RateLimits:
         """`multiplier` is the app's own. With it, Celery's worker would hold as many messages as this one may."""
         self._is_on, worker.disable_rate_limits = not worker.disable_rate_limits, True
         prefetch = self._pod.prefetch
-        self._capacity = self._pod.slots * (max(multiplier or LARGEST_MULTIPLIER, prefetch) + 1 - prefetch)
+        self._capacity = self._pod.slots * (max(multiplier or MAX_MULTIPLIER, prefetch) + 1 - prefetch)
 
     def may_begin(self, worker: WorkController, request: Request) -> bool:
         """Takes a token if the task needs one. A revoked or merged task will not run, so it needs none."""

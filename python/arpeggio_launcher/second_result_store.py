@@ -17,7 +17,7 @@ from .servers import Servers
 from .shared_with_operator import COPY_RESULTS_HEADER, COPY_RESULTS_TASK
 
 # A database that is away is tried again for an hour.
-COPY_AGAIN_SECONDS, MOST_COPY_RETRIES = 10, 360
+COPY_AGAIN_SECONDS, MAX_COPY_RETRIES = 10, 360
 
 
 class AppWithSettings:
@@ -82,7 +82,7 @@ class SecondResultStore:
                 for task_id in args:
                     self._copy(task.app, task_id)
             except Exception as error:
-                again = {'countdown': COPY_AGAIN_SECONDS, 'max_retries': MOST_COPY_RETRIES}
+                again = {'countdown': COPY_AGAIN_SECONDS, 'max_retries': MAX_COPY_RETRIES}
                 raise task.retry(exc=error, headers={COPY_RESULTS_HEADER: True}, **again) from None
             return None
 

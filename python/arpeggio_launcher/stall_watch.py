@@ -21,7 +21,7 @@ from .redis_errors import REDIS_ERRORS
 POLL_SECONDS = 5
 
 
-def watch_for_stall(intake: Intake, consumer: Consumer, schedule: Schedule, most_idle_seconds: float) -> None:
+def watch_for_stall(intake: Intake, consumer: Consumer, schedule: Schedule, max_idle_seconds: float) -> None:
     """Runs in a thread of the worker."""
     taken, since = -1, None
     while True:
@@ -33,8 +33,8 @@ def watch_for_stall(intake: Intake, consumer: Consumer, schedule: Schedule, most
         except (*REDIS_ERRORS, RuntimeError):  # The last: a set changed while it was read here.
             is_stalled = False
         since = (since or time.monotonic()) if is_stalled else None
-        if since and time.monotonic() - since >= most_idle_seconds:
-            idle = f'this worker has taken none for {int(most_idle_seconds)} s'
+        if since and time.monotonic() - since >= max_idle_seconds:
+            idle = f'this worker has taken none for {int(max_idle_seconds)} s'
             report_termination('WorkerStalled', f'messages wait, and {idle}: it starts again')
             for child in active_children():
                 os.kill(child.pid, signal.SIGKILL)

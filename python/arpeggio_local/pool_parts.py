@@ -64,8 +64,8 @@ class LocalRequeues(Requeues):
         return task.name in self._late_tasks
 
     def runs_if_last(self, request: Request, error: BaseException | None) -> int | None:
-        most, runs = self._most_runs(request, error), int(request.arpeggio_job['requeues']) + 1
-        return min(runs, most) if most is not None and runs >= most else None
+        limit, runs = self._max_runs(request, error), int(request.arpeggio_job['requeues']) + 1
+        return min(runs, limit) if limit is not None and runs >= limit else None
 
     def forget(self, request: Request) -> None:
         pass

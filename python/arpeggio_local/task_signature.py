@@ -18,7 +18,7 @@ from celery.app.trace import task_has_custom
 
 from arpeggio_launcher.signatures import signature_of
 
-MOST_DECORATORS = 50
+MAX_DECORATORS = 50
 VARIABLE = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 CHANGING_METHODS = {'pop', 'popitem', 'update', 'setdefault', 'clear'}
 
@@ -42,7 +42,7 @@ def layers_of(task: Task) -> list[Layer]:
     passing = _passing_of_class(task)
     layers: list[Layer] = []
     call, bound, is_doubtful = task.run, 0, False
-    while call is not None and passing is not Passing.CHANGED and len(layers) < MOST_DECORATORS:
+    while call is not None and passing is not Passing.CHANGED and len(layers) < MAX_DECORATORS:
         is_doubtful = is_doubtful or passing is Passing.UNKNOWN
         if inspect.ismethod(call):
             call, bound = call.__func__, bound + 1

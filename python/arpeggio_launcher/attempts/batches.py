@@ -35,8 +35,8 @@ class Batches:
         is_snapshot = abs(at_ms - self._snapshot_at_ms) >= shared.ROLL_CALL_MS
         if is_snapshot:
             self._tracebacks.clear()
-        most = shared.MOST_NOTES_IN_BATCH
-        batches = [self._batch_of(changed[at : at + most], at_ms) for at in range(0, len(changed), most)]
+        limit = shared.MOST_NOTES_IN_BATCH
+        batches = [self._batch_of(changed[at : at + limit], at_ms) for at in range(0, len(changed), limit)]
         snapshot = [attempt.event for attempt in running if not attempt.is_end_written] if is_snapshot else []
         if is_snapshot and (batches or snapshot or self._lost_since_ms):
             self._snapshot_at_ms = at_ms

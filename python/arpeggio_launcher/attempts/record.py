@@ -123,11 +123,11 @@ class Record:
                 yield attempt
 
     def _send(self, for_steps: list[Attempt], batches: list[dict[str, Any]]) -> None:
-        most = shared.MOST_NOTES_IN_BATCH
-        for at in range(0, max(len(for_steps), len(batches) * most), most):
-            batch = batches[at // most] if at < len(batches) * most else None
+        limit = shared.MOST_NOTES_IN_BATCH
+        for at in range(0, max(len(for_steps), len(batches) * limit), limit):
+            batch = batches[at // limit] if at < len(batches) * limit else None
             keys, args = list(self._keys), [_text_of(batch) if batch else '']
-            for attempt in for_steps[at : at + most]:
+            for attempt in for_steps[at : at + limit]:
                 step_id, event = attempt.step_to_report(), attempt.event
                 if step_id:
                     keys.append(self._start_of_results + record_id_of(step_id))

@@ -11,7 +11,7 @@ from celery.beat import ScheduleEntry
 from .due_times import due_between, micros_of, moment_of, next_after, rule_of
 from .rows import changed_at, is_one_off, row_of
 
-MOST_ERROR_CHARACTERS = 300
+MAX_ERROR_CHARACTERS = 300
 # django-celery-beat dates an entry with a `start_time` back by so much, to make it due then.
 BEFORE_START_TIME = timedelta(days=365 * 30)
 
@@ -84,7 +84,7 @@ def as_sent(cursor: Cursor, task_id: str | None, queue: str | None) -> Cursor:
 
 
 def as_failed(cursor: Cursor, error: str) -> Cursor:
-    return _with_missed(cursor, [cursor.at])._replace(error=error[:MOST_ERROR_CHARACTERS])
+    return _with_missed(cursor, [cursor.at])._replace(error=error[:MAX_ERROR_CHARACTERS])
 
 
 def after_deadline(cursor: Cursor, entry: ScheduleEntry, now: int) -> Cursor:

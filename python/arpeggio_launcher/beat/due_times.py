@@ -11,7 +11,7 @@ from celery.beat import ScheduleEntry
 EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 MICROSECOND = timedelta(microseconds=1)
 # Counting takes a tenth of a millisecond for each time of a crontab.
-MOST_COUNTED = 10_000
+MAX_COUNTED = 10_000
 KNOWN_MODULES = ('celery.', 'django_celery_beat.')
 
 
@@ -57,7 +57,7 @@ def due_between(entry: ScheduleEntry, after: int, until: int) -> list[int]:
     """The times after `after` at which the entry was due, up to `until`."""
     times: list[int] = []
     due = next_after(entry, after)
-    while due is not None and after < due <= until and len(times) <= MOST_COUNTED:
+    while due is not None and after < due <= until and len(times) <= MAX_COUNTED:
         times.append(due)
         after, due = due, next_after(entry, due)
     return times

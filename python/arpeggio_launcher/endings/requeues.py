@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 RUNS_KEY = 'arp:requeued:'
 RUNS_SECONDS = 7 * 86_400
 # As many as a quorum queue of RabbitMQ 4 allows.
-MOST_REJECTIONS = 20
+MAX_REJECTIONS = 20
 
 
 class Requeues:
@@ -38,13 +38,13 @@ class Requeues:
 
     def runs_if_last(self, request: Request, error: BaseException | None) -> int | None:
         """Counts this run. None if the task may run again."""
-        most = self._most_runs(request, error)
-        if most is None or most == 1:
-            return most
+        limit = self._max_runs(request, error)
+        if limit is None or limit == 1:
+            return limit
         key = self._key_of(request)
         with contextlib.suppress(*REDIS_ERRORS), self._in_flight.client.pipeline() as pipe:
             runs: int = pipe.incr(key).expire(key, RUNS_SECONDS).execute()[0]
-            if runs >= most:
+            if runs >= limit:
                 self._in_flight.client.delete(key)
                 return runs
         return None
@@ -55,12 +55,12 @@ class Requeues:
             with contextlib.suppress(*REDIS_ERRORS):
                 self._in_flight.client.delete(self._key_of(request))
 
-    def _most_runs(self, request: Request, error: BaseException | None) -> int | None:
+    def _max_runs(self, request: Request, error: BaseException | None) -> int | None:
         if request.acknowledged or (isinstance(error, WorkerLostError) and ON_LOST_HEADER in request.request_dict):
             return 1
         is_late = self.is_late(request.task)
         if not isinstance(error, (WorkerLostError, TimeLimitExceeded)):  # The application's own code has asked for it.
-            return None if is_late else MOST_REJECTIONS
+            return None if is_late else MAX_REJECTIONS
         return MOST_DEATHS if is_late else 1
 
     def _key_of(self, request: Request) -> str:

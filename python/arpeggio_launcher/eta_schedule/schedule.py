@@ -19,7 +19,7 @@ from ..shared_with_operator import SCHEDULE_LUA
 POLL_SECONDS = 1
 CLOSE_WITHIN_SECONDS = 5
 # A script blocks all other clients of Redis.
-IDS_A_CALL = 500
+REVOKE_BATCH_SIZE = 500
 
 
 class Entry(NamedTuple):
@@ -60,8 +60,8 @@ class Schedule:
         return str(verdict.decode())
 
     def revoke(self, ids: Sequence[str]) -> None:
-        for at in range(0, len(ids), IDS_A_CALL):
-            self._call('revoke', *ids[at : at + IDS_A_CALL])
+        for at in range(0, len(ids), REVOKE_BATCH_SIZE):
+            self._call('revoke', *ids[at : at + REVOKE_BATCH_SIZE])
         self._poll_within(0)
 
     def revoke_stamps(self, stamps: object) -> None:

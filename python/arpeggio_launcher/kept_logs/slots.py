@@ -20,7 +20,7 @@ HEAD = struct.Struct('QQ')
 LABEL = struct.Struct('H1006s')
 RING_AT = HEAD.size + LABEL.size
 SLOT_BYTES = RING_AT + MOST_LOG_BYTES
-MOST_NAME_CHARACTERS = 253
+MAX_NAME_CHARACTERS = 253
 
 
 class Label(NamedTuple):
@@ -31,7 +31,7 @@ class Label(NamedTuple):
 
 def label_of(task_id: object, retries: object, task: object) -> bytes:
     """Without the name of the task, it is the start of the whole label."""
-    text = f'{str(task_id)[:MOST_NAME_CHARACTERS]}\0{retries or 0}\0{str(task)[:MOST_NAME_CHARACTERS]}'
+    text = f'{str(task_id)[:MAX_NAME_CHARACTERS]}\0{retries or 0}\0{str(task)[:MAX_NAME_CHARACTERS]}'
     return text.encode('utf-8', 'replace')[: LABEL.size - 2]
 
 

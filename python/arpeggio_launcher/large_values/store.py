@@ -15,7 +15,7 @@ from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import KEY_HEADER
 
-MOST_REFUSALS = 3
+MAX_REFUSALS = 3
 T = TypeVar('T')
 
 
@@ -50,7 +50,7 @@ def with_retries(pauses_seconds: Sequence[float], call: Callable[[], T]) -> T:
             return call()
         except STORE_ERRORS as error:
             refusals += isinstance(error, StoreRefused)
-            if refusals == MOST_REFUSALS:
+            if refusals == MAX_REFUSALS:
                 raise
             log(f'the value store did not do its part, trying again: {error}')
         time.sleep(pause)

@@ -24,7 +24,7 @@ DIFFERENCE = re.compile(r"inequivalent arg '([^']*)' for queue .*: received (.*)
 TYPED_VALUE = re.compile(r"the value ('.*') of type '\w+'")
 TYPE = 'x-queue-type'
 # RabbitMQ compares fewer than these before the type.
-MOST_ARGUMENTS = 20
+MAX_ARGUMENTS = 20
 
 Arguments = Mapping[str, Any]
 
@@ -89,7 +89,7 @@ def _declare_aside(declare: Callable[..., Any], channel: Channel, options: Argum
 
 def _is_stream(attempt: Callable[[Arguments], Any], arguments: Arguments, answer: object) -> bool:
     """RabbitMQ tells the type of a queue only in a refusal, and only if the arguments before it are right."""
-    for _ in range(MOST_ARGUMENTS):
+    for _ in range(MAX_ARGUMENTS):
         if not isinstance(answer, Difference):
             return arguments.get(TYPE) == 'stream'
         if answer.name == TYPE or not answer.name.startswith('x-'):

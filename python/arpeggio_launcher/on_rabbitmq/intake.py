@@ -35,7 +35,7 @@ from .record_batcher import PERMIT_SECONDS
 from .subscriptions import Subscriptions
 
 # New servers drop a message of a quorum queue after twenty returns.
-MOST_RETURNS = 10
+MAX_RETURNS = 10
 SURPLUS_SECONDS = 1
 MAINTENANCE_SECONDS = 0.5
 
@@ -276,7 +276,7 @@ class RabbitIntake(Intake):
 def _may_requeue(request: Request) -> bool:
     """A new call that equals an earlier one would come again as a copy of that, and be dropped."""
     returns: int = request.message.headers.get('x-delivery-count') or 0
-    return returns < MOST_RETURNS and not may_be_repeated_call(request.message)
+    return returns < MAX_RETURNS and not may_be_repeated_call(request.message)
 
 
 def _requeue(request: Request) -> None:

@@ -23,12 +23,12 @@ from .keyed_messages import KeyedMessages
 from .parking import keyed_queues_of
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
-MOST_AT_ONCE = 64
+MAX_BATCH_SIZE = 64
 IDLE_POLL_SECONDS = 1
 # While no bell is watched, or the worker has no room.
 POLL_SECONDS = 0.1
 # A bell wakes all idle workers. One that was woken in vain so often in a row polls once before it watches again.
-MOST_VAIN_WAKES = 3
+MAX_EMPTY_WAKES = 3
 
 
 class Capacity(NamedTuple):
@@ -58,7 +58,7 @@ class KeyQueueFetcher:
         self._connection = pool.connection_class(**pool.connection_kwargs)
         self._due_at = 0.0
         # Doubles while more messages wait, so that idle workers share a few messages.
-        self._at_once = 1
+        self._batch_size = 1
         self._wakes = 0
         self._errors = 0
         self._waker = LoopWaker(consumer.hub, self._poll)
@@ -102,9 +102,9 @@ class KeyQueueFetcher:
         weights = {queue: self._orders.weight_of(queue) for queue in queues}
         # The queue that comes first is served first. Those with a higher weight come first more often.
         queues = sorted(queues, key=lambda queue: -(random.random() ** (1 / weights[queue])))
-        most = min(capacity.free, self._at_once) if len(set(weights.values())) == 1 else 1
+        limit = min(capacity.free, self._batch_size) if len(set(weights.values())) == 1 else 1
         try:
-            messages, facts = self._ask(queues, most, capacity.at_work)
+            messages, facts = self._ask(queues, limit, capacity.at_work)
         except REDIS_ERRORS as error:
             self._errors += 1
             if self._errors == 1:
@@ -117,9 +117,9 @@ class KeyQueueFetcher:
             self._plan(queues, messages, facts)
         self._deliver(messages)
 
-    def _ask(self, queues: list[str], most: int, at_work: int) -> tuple[list[Taken], dict[str, Any]]:
+    def _ask(self, queues: list[str], limit: int, at_work: int) -> tuple[list[Taken], dict[str, Any]]:
         held = self._messages.held
-        inputs = self._messages.ask(queues, most, at_work)
+        inputs = self._messages.ask(queues, limit, at_work)
         try:
             try:
                 answer = self._run('EVALSHA', TAKE_SHA, *inputs)
@@ -138,8 +138,8 @@ class KeyQueueFetcher:
 
     def _plan(self, queues: list[str], messages: list[Taken], facts: dict[str, Any]) -> None:
         """A task that has ended during the request has made the next one due already."""
-        self._at_once = min(2 * self._at_once, MOST_AT_ONCE) if 'hasMore' in facts else 1
-        polls = 'rests' in facts or 'leavesSome' in facts or (not messages and self._wakes > MOST_VAIN_WAKES)
+        self._batch_size = min(2 * self._batch_size, MAX_BATCH_SIZE) if 'hasMore' in facts else 1
+        polls = 'rests' in facts or 'leavesSome' in facts or (not messages and self._wakes > MAX_EMPTY_WAKES)
         if messages or polls:
             self._wakes = 0
         waits = [0.0 if 'hasMore' in facts else facts.get('againMs', 1000 * IDLE_POLL_SECONDS) / 1000]

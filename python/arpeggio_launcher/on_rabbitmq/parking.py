@@ -172,8 +172,8 @@ class Parking:
     def _ask(self, queue: str, messages: list[dict[str, Any]], texts: list[str]) -> dict[str, Any]:
         """What has arrived is parked also beyond the bound: to give it back would let others overtake it."""
         updates, self._updates = self._updates, {}
-        most = self._subscriptions.max_priority_of(queue)
-        request = {'queue': queue, **self._parker, **({'maxPriority': most} if most else {}), **updates}
+        limit = self._subscriptions.max_priority_of(queue)
+        request = {'queue': queue, **self._parker, **({'maxPriority': limit} if limit else {}), **updates}
         try:
             answer = self._in_flight.park(request, messages, texts)
         except REDIS_ERRORS as error:

@@ -21,11 +21,11 @@ class PrefetchCount(QoS):
 
     prev: int | None
 
-    def __init__(self, own: QoS, subscriptions: Subscriptions, most: int) -> None:
+    def __init__(self, own: QoS, subscriptions: Subscriptions, limit: int) -> None:
         super().__init__(own.callback, own.value)
         self.max_prefetch = getattr(own, 'max_prefetch', None)
         self._subscriptions = subscriptions
-        self._most = most
+        self._max_count = limit
         # Celery before 5.7 begins with less after a lost connection, and raises it as the running tasks end.
         subscriptions.prefetch_count = own.value
         self._has_kept_more = False
@@ -41,9 +41,9 @@ class PrefetchCount(QoS):
         return pcount
 
     def update(self) -> None:
-        count = min(self.value, self._most)
+        count = min(self.value, self._max_count)
         has_grown = count > self._subscriptions.prefetch_count
-        must_resubscribe = has_grown or (self._has_kept_more and self.value > self._most)
+        must_resubscribe = has_grown or (self._has_kept_more and self.value > self._max_count)
         self._has_kept_more, self.prev = False, self.value
         if has_grown:
             self.callback(prefetch_count=count)

@@ -80,5 +80,5 @@ class Subscriptions:
 
     def max_priority_of(self, name: str) -> int | None:
         queue = self.consumer._queues.get(name)
-        most = queue and (queue.max_priority or (queue.queue_arguments or {}).get('x-max-priority'))
-        return most if isinstance(most, int) else None
+        limit = queue and (queue.max_priority or (queue.queue_arguments or {}).get('x-max-priority'))
+        return limit if isinstance(limit, int) else None

@@ -18,16 +18,16 @@ from redis.exceptions import NoScriptError
 from ..in_flight_record import InFlightRecord
 from ..shared_with_operator import TAKE_FROM_REDIS_LUA
 from .held_messages import HeldMessages, Request, Taken
-from .list_watch import MOST_CONNECTIONS, ListWatch
+from .list_watch import MAX_CONNECTIONS, ListWatch
 from .waiting_acks import WaitingAcks
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
-MOST_AT_ONCE = 64
+MAX_BATCH_SIZE = 64
 IDLE_POLL_SECONDS = 1
 # For lists that no connection watches.
 POLL_SECONDS = 0.1
 # A message wakes all idle workers. One that was woken in vain so often in a row polls once before it watches again.
-MOST_VAIN_WAKES = 3
+MAX_EMPTY_WAKES = 3
 
 
 class Fetcher:
@@ -53,16 +53,16 @@ class Fetcher:
         self._is_order_known = type(self.channel._queue_cycle) in (round_robin_cycle, priority_cycle, sorted_cycle)
         self._has_sent_script = False
         # Doubles while more messages wait. So idle workers share a few messages, as they do with BRPOP.
-        self._at_once = 1
-        self._vain_wakes = 0
+        self._batch_size = 1
+        self._empty_wakes = 0
         self._was_woken = False
         self._has_ended_since_request = False
         self._last_used: dict[str, int] = {}
 
-    def ask(self, queues: list[str], most: int, at_work: int) -> None:
-        most = min(most, self._at_once) if self._is_order_known else 1
+    def ask(self, queues: list[str], limit: int, at_work: int) -> None:
+        limit = min(limit, self._batch_size) if self._is_order_known else 1
         self._has_ended_since_request = False
-        inputs = self._held.ask(queues, self._steps, most, at_work, self._is_round_robin, self.acks.take_all())
+        inputs = self._held.ask(queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all())
         self.request = self._held.request
         script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
         self._has_sent_script = True
@@ -126,9 +126,9 @@ class Fetcher:
             self.channel._queue_cycle.rotate(taken.queue)
             self._last_used[self._prefix + taken.queue + taken.step] = request.first
             self.last_taken_at = time.monotonic()
-        is_vain, self._was_woken = self._was_woken and not messages, False
-        self._vain_wakes = 0 if messages else self._vain_wakes + is_vain
-        self._at_once = min(2 * self._at_once, MOST_AT_ONCE) if 'hasMore' in facts else 1
+        is_empty_wake, self._was_woken = self._was_woken and not messages, False
+        self._empty_wakes = 0 if messages else self._empty_wakes + is_empty_wake
+        self._batch_size = min(2 * self._batch_size, MAX_BATCH_SIZE) if 'hasMore' in facts else 1
         shut = [each for each in facts.get('limited', ()) if each['hasMessages'] and not each['count']]
         self.waits_for_capacity = bool(shut) or 'leavesSome' in facts or 'againMs' in facts
         if 'hasMore' in facts or facts.get('againMs') == 0 or (self.waits_for_capacity and self._has_ended_since_request):
@@ -136,7 +136,7 @@ class Fetcher:
             return
         waits = {each['queue']: each['againMs'] / 1000 for each in shut}
         # A list with a message that this worker may not take would wake it at once, again and again.
-        polls = 'rests' in facts or 'leavesSome' in facts or (is_vain and self._vain_wakes > MOST_VAIN_WAKES)
+        polls = 'rests' in facts or 'leavesSome' in facts or (is_empty_wake and self._empty_wakes > MAX_EMPTY_WAKES)
         is_watched = not polls and self.watch.watch(self._lists_of(set(request.queues) - set(waits)))
         # What waits by its key is in no list, so nothing wakes the worker when it may begin.
         for_key_queues = facts.get('againMs', math.inf) / 1000
@@ -145,6 +145,6 @@ class Fetcher:
     def _lists_of(self, queues: set[str]) -> list[str]:
         """Those that had a message lately come first, then those without a priority."""
         lists = [self._prefix + queue + step for step in self._steps for queue in sorted(queues)]
-        if len(lists) > MOST_CONNECTIONS:
+        if len(lists) > MAX_CONNECTIONS:
             lists.sort(key=lambda name: -self._last_used.get(name, -1))
         return lists

@@ -17,7 +17,7 @@ from ..dead_letters import message_in
 from ..stored_revokes import remember_revoked
 
 # No further message is added to an answer of this length. Redis serves nobody else while it copies them.
-MOST_BYTES = 1 << 20
+MAX_BYTES = 1 << 20
 TAG = re.compile(r'[^:]*:[^:]*:(?P<queue>.+):(?P<number>\d+)', re.DOTALL)
 
 
@@ -150,7 +150,7 @@ class HeldMessages:
             'void': self._void_key,
             'enlisting': in_flight.enlisting,
             'takesTurns': is_round_robin,
-            'mostBytes': MOST_BYTES,
+            'mostBytes': MAX_BYTES,
             **({'bells': prefix + shared.BELL_KEY} if uses_wake_lists else {}),
         }
         return json.dumps(worker, separators=(',', ':'))

@@ -175,15 +175,15 @@ class RedisIntake(Intake):
     def _ask(self, fetcher: Fetcher) -> None:
         channel, pod, weight_of = fetcher.channel, self._pod, self._orders.weight_of
         queues = channel._queue_cycle.consume(len(channel.active_queues))
-        most = channel.qos.can_consume_max_estimate() or 1
+        limit = channel.qos.can_consume_max_estimate() or 1
         if not self.prefetches():
-            most = min(most, pod.slots - len(state.reserved_requests))
+            limit = min(limit, pod.slots - len(state.reserved_requests))
         if self._isolation.running or pod.pool_type == 'solo':
-            most = 1
+            limit = 1
         if self._orders.queue_rules and any(weight_of(queue) != 1 for queue in queues):
             # The queue that comes first is served first. Those with a higher weight come first more often.
-            queues, most = sorted(queues, key=lambda queue: -(random.random() ** (1 / weight_of(queue)))), 1
-        fetcher.ask(queues, max(1, most), len(state.reserved_requests))
+            queues, limit = sorted(queues, key=lambda queue: -(random.random() ** (1 / weight_of(queue)))), 1
+        fetcher.ask(queues, max(1, limit), len(state.reserved_requests))
 
     def _deliver(self, channel: Channel, taken: Taken) -> None:
         self._delivering = (None, taken.tag)

@@ -17,7 +17,7 @@ from redis import Redis
 
 from ..redis_errors import REDIS_ERRORS
 
-MOST_CONNECTIONS = 16
+MAX_CONNECTIONS = 16
 BLOCK_SECONDS = 10
 # For so long after an error no list is watched anew: the server may be full, or have no room for more clients.
 PAUSE_SECONDS = 2
@@ -43,10 +43,10 @@ class ListWatch:
 
     def watch(self, lists: list[str]) -> bool:
         """Watches the first lists. Returns whether a message in any of the lists will wake the worker."""
-        now, wanted = time.monotonic(), lists[:MOST_CONNECTIONS]
+        now, wanted = time.monotonic(), lists[:MAX_CONNECTIONS]
         for name, watcher in list(self._watchers.items()):
             is_silent = watcher.sent_at is not None and now - watcher.sent_at > 2 * BLOCK_SECONDS
-            if is_silent or (len(lists) > MOST_CONNECTIONS and name not in wanted):
+            if is_silent or (len(lists) > MAX_CONNECTIONS and name not in wanted):
                 self._drop(name)
         return sum(self._watch(name, now) for name in wanted) == len(lists)
 

@@ -12,7 +12,7 @@ from kombu.asynchronous import Hub
 from ..in_flight_record import InFlightRecord
 
 # For so much longer, the death of the worker lets an ended task run again.
-MOST_WAIT_SECONDS = 0.005
+MAX_WAIT_SECONDS = 0.005
 
 
 class WaitingAcks:
@@ -27,7 +27,7 @@ class WaitingAcks:
 
     def add(self, tag: str) -> None:
         if not self._tags:
-            self._until = time.monotonic() + MOST_WAIT_SECONDS
+            self._until = time.monotonic() + MAX_WAIT_SECONDS
         self._tags.append(tag)
         if not self._has_timer:
             self._on_timer()

@@ -86,7 +86,7 @@ class Admission:
         suspicion = isolation.suspicion_in(headers)
         if suspicion or isolation.running or isolation.waiting:
             isolation.acquit_ended()
-            if self._others_beside(request) >= isolation.most_at_once(suspicion.at_once if suspicion else self.slots):
+            if self._others_beside(request) >= isolation.max_concurrency(suspicion.concurrency if suspicion else self.slots):
                 self._wait_for_others(worker, request)
                 return False
             self.in_flight.mark_begun(self.intake.tag_of(request))

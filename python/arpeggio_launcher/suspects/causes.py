@@ -26,9 +26,9 @@ def lost_workers_in(headers: Mapping[str, Any], count: int) -> list[str | None]:
     value = headers.get(shared.LOST_WITH_HEADER)
     is_current = isinstance(value, list) and value[:1] == [headers.get('retries') or 0]
     named: list[str | None] = [each for each in value if isinstance(each, str)] if value and is_current else []
-    most = min(count, shared.MOST_DEATHS)
-    unnamed: list[str | None] = [None] * most
-    return (unnamed + named)[-most:]
+    limit = min(count, shared.MOST_DEATHS)
+    unnamed: list[str | None] = [None] * limit
+    return (unnamed + named)[-limit:]
 
 
 def read_cause(client: Redis, prefix: str, workers: list[str | None]) -> tuple[str, bool]:

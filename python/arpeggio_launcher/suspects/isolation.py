@@ -13,7 +13,7 @@ from ..shared_with_operator import DEATHS_KEY, SUSPECT_HEADER
 
 class Suspicion(NamedTuple):
     # How many tasks may run at once, the suspect included.
-    at_once: int
+    concurrency: int
     # The dead worker.
     death: str
 
@@ -29,16 +29,16 @@ class Isolation:
         """A mark counts only while its death is unexplained."""
         mark = headers.get(SUSPECT_HEADER)
         if isinstance(mark, list) and self._client.hexists(self._deaths_key, mark[1]):
-            return Suspicion(at_once=mark[2], death=mark[1])
+            return Suspicion(concurrency=mark[2], death=mark[1])
         return None
 
-    def most_at_once(self, without_suspects: float) -> float:
-        return min([without_suspects, *(suspicion.at_once for suspicion in self.running.values())])
+    def max_concurrency(self, without_suspects: float) -> float:
+        return min([without_suspects, *(suspicion.concurrency for suspicion in self.running.values())])
 
     def blocks_intake(self) -> bool:
         if self.waiting:
             return True
-        return bool(self.running) and len(state.reserved_requests) >= self.most_at_once(float('inf'))
+        return bool(self.running) and len(state.reserved_requests) >= self.max_concurrency(float('inf'))
 
     def acquit_ended(self) -> None:
         """A suspect that has ended did not kill the worker. A death without suspects is closed."""
