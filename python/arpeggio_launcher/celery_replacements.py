@@ -51,7 +51,7 @@ from .result_store import (
     call_when_back,
     count_member_when_back,
     prefix_that_celery_omits,
-    retry_while_away,
+    retry_while_unreachable,
 )
 from .running_tasks import keep_running_jobs
 from .sentinel_failover import SentinelFailover
@@ -132,7 +132,7 @@ def _for_kept_logs(parts: WorkerParts) -> Iterator[Replacement]:
 
 
 def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
-    yield wrap('celery.backends.redis:RedisBackend.exception_safe_to_retry', retry_while_away)
+    yield wrap('celery.backends.redis:RedisBackend.exception_safe_to_retry', retry_while_unreachable)
     if CLAIMS_BODY:
         yield change('celery.backends.redis:RedisBackend._chord_part_return_script', waiting_for_claim)
     else:

@@ -15,7 +15,7 @@ from amqp.exceptions import AccessRefused, RecoverableConnectionError
 from kombu import Connection as BrokerConnection
 from redis.connection import Connection, SSLConnection
 from redis.exceptions import AuthenticationError, ReadOnlyError, ResponseError
-from redis.exceptions import ConnectionError as RedisAway
+from redis.exceptions import ConnectionError as RedisConnectionError
 from redis.sentinel import SentinelManagedConnection
 
 from .locked_out import LockedOut
@@ -49,7 +49,7 @@ class ChangingServers:
                 self._trust_secret(connection)
             try:
                 return connect(connection, *args, **kwargs)
-            except RedisAway as error:
+            except RedisConnectionError as error:
                 is_refused = isinstance(error, AuthenticationError)
                 if is_refused and self._current[address] != tried:
                     continue
@@ -70,7 +70,7 @@ class ChangingServers:
                 raise
             connection.disconnect()
             if not is_refused:
-                raise RedisAway(f'this Redis is no longer the primary: {error}') from error
+                raise RedisConnectionError(f'this Redis is no longer the primary: {error}') from error
             self._read_again(address)
             raise AuthenticationError(str(error)) from error
 

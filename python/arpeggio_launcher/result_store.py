@@ -7,7 +7,7 @@ from typing import Any, Callable
 
 import celery
 from celery.backends.redis import RedisBackend
-from redis.exceptions import ConnectionError as RedisAway
+from redis.exceptions import ConnectionError as RedisConnectionError
 from redis.exceptions import NoPermissionError
 from redis.exceptions import TimeoutError as RedisTimeout
 
@@ -26,9 +26,9 @@ def count_member_when_back(count: Callable[..., Any], backend: RedisBackend, *ar
             time.sleep(1)
 
 
-def retry_while_away(is_safe: Callable[..., bool], backend: RedisBackend, error: Exception) -> bool:
+def retry_while_unreachable(is_safe: Callable[..., bool], backend: RedisBackend, error: Exception) -> bool:
     """In older releases `result_backend_always_retry` has no effect on Redis, and the result of a task is lost."""
-    return is_safe(backend, error) or isinstance(error, (RedisAway, RedisTimeout))
+    return is_safe(backend, error) or isinstance(error, (RedisConnectionError, RedisTimeout))
 
 
 def call_when_back(call: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
@@ -38,7 +38,7 @@ def call_when_back(call: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
             return call(*args, **kwargs)
         except Exception as error:
             # Celery turns the error of a subscription that it could not renew into a RuntimeError.
-            if not any(isinstance(each, (RedisAway, RedisTimeout)) for each in (error, error.__context__)):
+            if not any(isinstance(each, (RedisConnectionError, RedisTimeout)) for each in (error, error.__context__)):
                 raise
             time.sleep(1)
 

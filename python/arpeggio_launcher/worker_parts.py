@@ -28,7 +28,7 @@ from .locked_out import LockedOut
 from .on_rabbitmq.keyed_intake import KeyedIntake
 from .on_redis.intake import RedisIntake
 from .orders import Orders
-from .patient_sending import PatientSending
+from .retrying_publisher import RetryingPublisher
 from .pod import Pod
 from .second_result_store import SecondResultStore
 from .sent_canvases.claims import Claims
@@ -58,7 +58,7 @@ class WorkerParts:
         self.canvas_steps = StepEndings(Claims(servers.connect_to_results(), servers.results_prefix))
         self.screening = Screening(in_flight, self.primary_calls, self.canvas_steps)
         self.failed_messages = FailedMessages(in_flight)
-        self.sending = PatientSending(in_flight, servers.broker_url, pod.options.get('leaveSeconds'))
+        self.sending = RetryingPublisher(in_flight, servers.broker_url, pod.options.get('leaveSeconds'))
         self.prepared = PreparedSending(self.sending, None if servers.is_rabbitmq else in_flight.client)
         orders, isolation = Orders(), Isolation(in_flight)
         self.intake: Intake = (

@@ -18,7 +18,7 @@ from kombu import Producer
 from kombu.utils.encoding import ensure_bytes
 from kombu.utils.json import dumps, loads
 
-from ..patient_sending import disconnect, may_pass
+from ..retrying_publisher import disconnect, is_transient
 from ..redis_errors import REDIS_ERRORS
 from ..servers import TIMEOUTS, Servers
 from ..shared_with_operator import BEAT_SENDING_HEADER, SENT_ANEW_HEADER
@@ -64,8 +64,8 @@ class Courier:
     def recover_from(self, error: Exception) -> bool:
         """Whether another attempt may succeed."""
         disconnect(self.producer)
-        is_redis_away = isinstance(error, REDIS_ERRORS) and 'WRONGTYPE' not in str(error)
-        return is_redis_away or may_pass(error, self.producer)
+        is_redis_unreachable = isinstance(error, REDIS_ERRORS) and 'WRONGTYPE' not in str(error)
+        return is_redis_unreachable or is_transient(error, self.producer)
 
     def _channel(self) -> Any:
         self.producer.connection.ensure_connection(max_retries=0)

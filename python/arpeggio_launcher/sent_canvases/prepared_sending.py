@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from kombu import Producer
     from redis import Redis
 
-    from ..patient_sending import PatientSending
+    from ..retrying_publisher import RetryingPublisher
 
 # The options that say where a task stands in its canvas. Celery adds some of them as it sends a group or a chord.
 POSITION_OPTIONS = (
@@ -34,7 +34,7 @@ TRACE_HEADERS = ('traceparent', 'tracestate', 'baggage')
 
 
 class PreparedSending:
-    def __init__(self, sending: PatientSending, broker: Redis | None) -> None:
+    def __init__(self, sending: RetryingPublisher, broker: Redis | None) -> None:
         """`broker` is None for RabbitMQ."""
         self._sending = sending
         self._broker = broker

@@ -4,7 +4,7 @@ import pytest
 from celery import Celery
 from kombu import Connection
 
-from arpeggio_launcher.patient_sending import PatientSending
+from arpeggio_launcher.retrying_publisher import RetryingPublisher
 
 OWN = 'amqp://rabbit.invalid/shop'
 
@@ -23,7 +23,7 @@ OWN = 'amqp://rabbit.invalid/shop'
 def test_only_a_call_to_the_own_broker_that_may_retry_waits_for_it(url, app_retries, options, is_patient):
     app = Celery(set_as_current=False)
     app.conf.task_publish_retry = app_retries
-    send = PatientSending(None, OWN, None).make_sender(lambda _: lambda producer, **_options: producer, app.amqp)
+    send = RetryingPublisher(None, OWN, None).make_sender(lambda _: lambda producer, **_options: producer, app.amqp)
     given = SimpleNamespace(connection=Connection(url))
     assert (send(given, **options) is not given) == is_patient
 
@@ -39,6 +39,6 @@ def test_only_a_call_to_the_own_broker_that_may_retry_waits_for_it(url, app_retr
 )
 def test_a_pool_on_redis_does_not_wait_for_another_broker(own, url, is_patient):
     amqp = Celery(set_as_current=False).amqp
-    send = PatientSending(None, own, None).make_sender(lambda _: lambda producer, **_options: producer, amqp)
+    send = RetryingPublisher(None, own, None).make_sender(lambda _: lambda producer, **_options: producer, amqp)
     given = SimpleNamespace(connection=Connection(url))
     assert (send(given) is not given) == is_patient

@@ -20,12 +20,12 @@ from kombu.exceptions import OperationalError
 from redis.exceptions import DataError, NoPermissionError
 
 from .in_flight_record import InFlightRecord
-from .on_rabbitmq.left_messages import leave_for_operator
+from .on_rabbitmq.deferred_messages import defer_to_operator
 from .pod_status import log
 from .redis_errors import REDIS_ERRORS
 
 # The operator looks for messages twice a minute, so the worker itself is quicker after a short interruption.
-LEAVE_AFTER_SECONDS = 10
+DEFER_AFTER_SECONDS = 10
 # For so long after a message was left, the next ones for its queue follow without an attempt. A group has many.
 FOLLOW_SECONDS = 5
 PAUSE_STEP_SECONDS = 0.2
@@ -34,32 +34,32 @@ MAX_PAUSE_SECONDS = 2
 MAX_REFUSALS = 30
 
 
-class PatientSending:
-    def __init__(self, in_flight: InFlightRecord, broker_url: str, leave_after_seconds: float | None) -> None:
+class RetryingPublisher:
+    def __init__(self, in_flight: InFlightRecord, broker_url: str, defer_after_seconds: float | None) -> None:
         self._in_flight = in_flight
         self._own_addresses = addresses_of(broker_url)
         is_rabbitmq = broker_url.lower().startswith('amqp')
-        self._leave_after_seconds = (leave_after_seconds or LEAVE_AFTER_SECONDS) if is_rabbitmq else math.inf
+        self._defer_after_seconds = (defer_after_seconds or DEFER_AFTER_SECONDS) if is_rabbitmq else math.inf
         # By queue, when RabbitMQ last failed to take a message that was then left. A success removes the entry.
-        self._left_at: dict[str, float] = {}
+        self._deferred_at: dict[str, float] = {}
 
     def make_sender(self, create_sender: Callable[..., Any], amqp: AMQP) -> Callable[..., Any]:
         send = create_sender(amqp)
         retries_by_default = amqp.app.conf.task_publish_retry
 
-        def send_patiently(producer: Producer, *args: Any, **options: Any) -> Any:
+        def send_with_retries(producer: Producer, *args: Any, **options: Any) -> Any:
             # An app or a call that says by itself how long to try gets what it asks for.
             retries = retries_by_default if options.get('retry') is None else options['retry']
             is_own = not retries or options.get('retry_policy')
             # Another broker may be gone for good, and the operator would send its messages to that of the pool.
             is_elsewhere = address_of(producer.connection) not in self._own_addresses
-            return send(producer if is_own or is_elsewhere else _PatientProducer(producer, self), *args, **options)
+            return send(producer if is_own or is_elsewhere else _RetryingProducer(producer, self), *args, **options)
 
-        return send_patiently
+        return send_with_retries
 
     def publish(self, producer: Producer, body: object, options: dict[str, Any]) -> Any:
         queue, began = options.get('routing_key') or '', time.monotonic()
-        if began - self._left_at.get(queue, -math.inf) < FOLLOW_SECONDS and self._leave(body, options):
+        if began - self._deferred_at.get(queue, -math.inf) < FOLLOW_SECONDS and self._defer(body, options):
             return None
         pause, refusals = 0.0, 0
         while True:
@@ -67,33 +67,33 @@ class PatientSending:
                 sent = _publish_once(producer, body, options)
             except Exception as error:
                 refusals += isinstance(error, MessageNacked) and bool(options.get('exchange'))
-                if not may_pass(error, producer) or refusals > MAX_REFUSALS:
+                if not is_transient(error, producer) or refusals > MAX_REFUSALS:
                     raise
                 disconnect(producer)
-                is_late = queue in self._left_at or time.monotonic() - began >= self._leave_after_seconds
-                if is_late and self._leave(body, options):
-                    self._left_at[queue] = time.monotonic()
+                is_late = queue in self._deferred_at or time.monotonic() - began >= self._defer_after_seconds
+                if is_late and self._defer(body, options):
+                    self._deferred_at[queue] = time.monotonic()
                     log(f'a task for {queue} waits in Redis until RabbitMQ takes it: {error!r}')
                     return None
                 if pause == PAUSE_STEP_SECONDS:  # Once, and not for a pooled connection that had only gone stale.
                     log(f'a task for {queue} waits until the broker takes it: {error!r}')
             else:
-                self._left_at.pop(queue, None)
+                self._deferred_at.pop(queue, None)
                 return sent
             time.sleep(pause)
             pause = min(pause + PAUSE_STEP_SECONDS, MAX_PAUSE_SECONDS)
 
-    def _leave(self, body: object, options: dict[str, Any]) -> bool:
+    def _defer(self, body: object, options: dict[str, Any]) -> bool:
         try:
-            return leave_for_operator(self._in_flight, body, options)
+            return defer_to_operator(self._in_flight, body, options)
         except REDIS_ERRORS:
             return False
 
 
-class _PatientProducer:
+class _RetryingProducer:
     """Stands in for the producer while Celery sends one task. A second message is the event `task-sent`."""
 
-    def __init__(self, producer: Producer, sending: PatientSending) -> None:
+    def __init__(self, producer: Producer, sending: RetryingPublisher) -> None:
         self._producer = producer
         self._sending = sending
         self._has_sent = False
@@ -124,7 +124,7 @@ def _publish_once(producer: Producer, body: object, options: dict[str, Any]) -> 
     return producer.publish(body, **{**options, 'retry': False, 'retry_policy': {}})
 
 
-def may_pass(error: Exception, producer: Producer) -> bool:
+def is_transient(error: Exception, producer: Producer) -> bool:
     """Whether the same message may be taken later: the broker is away, has no room, or lacks the node of the queue."""
     if isinstance(error, (DataError, NoPermissionError)) or 'WRONGTYPE' in str(error):
         return False

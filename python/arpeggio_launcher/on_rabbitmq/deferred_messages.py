@@ -13,7 +13,7 @@ from ..in_flight_record import InFlightRecord
 from ..shared_with_operator import SEND_AGAIN_KEY
 
 
-def leave_for_operator(in_flight: InFlightRecord, body: object, options: dict[str, Any]) -> bool:
+def defer_to_operator(in_flight: InFlightRecord, body: object, options: dict[str, Any]) -> bool:
     """`options` are those of `Producer.publish`. False for an exchange: the operator sends only to queues."""
     if getattr(options.get('exchange'), 'name', options.get('exchange')):
         return False
