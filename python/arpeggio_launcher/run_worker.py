@@ -146,14 +146,14 @@ def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
     _start_thread(parts.guard.pulse_for_ever, has_task)
     parts.lease.renew()
     mark_online()
-    _start_thread(_keep_in_touch, parts, sender)
+    _start_thread(_maintain_lease, parts, sender)
     _start_thread(parts.record.write_for_ever)
     _start_thread(parts.logs.send_for_ever)
     _start_thread(parts.schedule.release_for_ever, DueSender(sender.app).send if parts.servers.is_rabbitmq else None)
     _start_thread(watch_for_stall, parts.intake, sender, parts.schedule, parts.pod.options.get('idleSeconds') or 30)
 
 
-def _keep_in_touch(parts: WorkerParts, consumer: Consumer) -> None:
+def _maintain_lease(parts: WorkerParts, consumer: Consumer) -> None:
     # Users may switch heartbeats off or make them rare. The pool solo sends none while it runs a task.
     has_heart = parts.pod.pool_type != 'solo' and consumer.heart and consumer.heart.interval <= RENEW_SECONDS
     while True:

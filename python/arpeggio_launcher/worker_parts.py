@@ -19,7 +19,7 @@ from .failed_messages import FailedMessages
 from .full_redis.policy import FullRedis
 from .hang_guard import HangGuard
 from .intake import Intake
-from .kept_logs.keeper import LogKeeper
+from .kept_logs.manager import LogManager
 from .large_values.object_store import ObjectStore
 from .large_values.store import ValueStore
 from .large_values.volume import Volume
@@ -68,7 +68,7 @@ class WorkerParts:
         )
         self.record = Record(servers.connect_to_results(), servers.results_prefix, pod)
         self.attempts = AttemptObserver(self.record, self.intake, pod.node_name)
-        self.logs = LogKeeper(pod, servers)
+        self.logs = LogManager(pod, servers)
         self.requeues = Requeues(in_flight, self.settings)
         conclusion = Conclusion(
             self.intake,

@@ -3,7 +3,7 @@ import type { BeatReading } from '#core/resources/beat-status.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { answered } from './answered.ts';
 
-/** Reads what `python/arpeggio_launcher/beat/ledger.py` writes. Throws `BrokerUnavailable`. */
+/** Reads what `python/arpeggio_launcher/beat/state_store.py` writes. Throws `BrokerUnavailable`. */
 export async function readBeat(client: Redis, keys: BrokerKeys, app: string): Promise<BeatReading> {
   const [{ pod, pool = '', trouble = '' }, cursors] = await answered(
     Promise.all([client.hgetall(`${keys.beat}${app}:lease`), client.hgetall(`${keys.beat}${app}:cursors`)]),

@@ -17,7 +17,7 @@ from ..redis_errors import REDIS_ERRORS
 from .capture import Capture
 from .cursor import after_deadline, after_run, after_sighting, as_failed, put_into
 from .due_times import micros_of, now
-from .ledger import Superseded
+from .state_store import Superseded
 from .rows import SavedOneOffs, is_switched_off
 from .sender import Sender
 

@@ -23,9 +23,9 @@ from ..pod_status import clear_online_mark, log, refuse
 from ..replacing import Replacement, missing_targets, rely_on, replace_all, wrap
 from ..servers import Servers
 from .capture import Capture
-from .courier import Courier
+from .publisher import Publisher
 from .guarded_scheduler import WRAPPED, GuardedScheduler
-from .ledger import Ledger
+from .state_store import StateStore
 from .sender import Sender
 
 # A scheduler whose loop stands still for so long ends with a traceback, and its container starts again.
@@ -60,7 +60,7 @@ class _Beat:
         os.environ.update(self._servers.variables())
         self._settings = AppSettings(pod, self._servers, 'beat')
         signals.import_modules.connect(self._settings.put_into_app, weak=False)
-        self._ledger = Ledger(self._servers.connect_to_in_flight_store(), self._servers.broker_prefix, pod, app_name)
+        self._state_store = StateStore(self._servers.connect_to_in_flight_store(), self._servers.broker_prefix, pod, app_name)
         self._capture = Capture(self._servers.broker_url)
         self._sender: Sender | None = None
         self._must_stop = False
@@ -85,9 +85,9 @@ class _Beat:
         _check(make, service)
         scheduler = make(service, lazy)
         if not lazy:
-            courier = Courier(service.app, self._servers)
-            scheduler.producer = courier.producer  # The scheduler's own would wait for the broker, without a word.
-            self._sender = Sender(self._ledger, courier, self._go_on)
+            publisher = Publisher(service.app, self._servers)
+            scheduler.producer = publisher.producer  # The scheduler's own would wait for the broker, without a word.
+            self._sender = Sender(self._state_store, publisher, self._go_on)
             GuardedScheduler(scheduler, self._sender, self._capture, self._go_on)
         return scheduler
 

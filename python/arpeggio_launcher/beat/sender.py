@@ -10,9 +10,9 @@ from typing import Callable, Sequence
 from ..pod_status import log, mark_online
 from ..redis_errors import REDIS_ERRORS
 from .capture import Captured
-from .courier import Courier, messages_in
+from .publisher import Publisher, messages_in
 from .cursor import Cursor, as_failed, as_sent, cursor_in
-from .ledger import NO_PARCEL, Ledger, Parcel, Superseded
+from .state_store import EMPTY_BATCH, StateStore, MessageBatch, Superseded
 
 PAUSE_SECONDS = 1
 STILL_WAITING = 'RabbitMQ has not taken the run before this one'
@@ -30,11 +30,11 @@ class _Unconfirmed:
 class Sender:
     """Methods raise `Superseded` and `REDIS_ERRORS`. After either, call `forget`."""
 
-    def __init__(self, ledger: Ledger, courier: Courier, go_on: Callable[[], None]) -> None:
+    def __init__(self, state_store: StateStore, publisher: Publisher, go_on: Callable[[], None]) -> None:
         """`go_on` is called before each wait, and raises `SystemExit` if the process has to end."""
         self.cursors: dict[str, Cursor] = {}
-        self._ledger = ledger
-        self._courier = courier
+        self._state_store = state_store
+        self._publisher = publisher
         self._go_on = go_on
         self._texts: dict[str, str] = {}
         self._outbox: dict[str, _Unconfirmed] = {}
@@ -45,17 +45,17 @@ class Sender:
     def hold(self) -> bool:
         """Renews the lease. True if the cursors were read anew."""
         try:
-            was_free = self._ledger.hold(self._trouble)
+            was_free = self._state_store.hold(self._trouble)
         except Superseded:
             self._go_online()
             raise
         self._go_online()
         if self._is_loaded and not was_free:
             return False
-        self._texts = self._ledger.read_cursors()
+        self._texts = self._state_store.read_cursors()
         cursors = {name: cursor_in(text) for name, text in self._texts.items()}
         self.cursors = {name: cursor for name, cursor in cursors.items() if cursor}
-        stored = self._ledger.read_outbox().items()
+        stored = self._state_store.read_outbox().items()
         self._outbox = {name: _Unconfirmed(text, messages_in(text), may_be_copy=True) for name, text in stored}
         self._is_loaded = True
         return True
@@ -65,13 +65,13 @@ class Sender:
 
     def release(self) -> None:
         with contextlib.suppress(Superseded, *REDIS_ERRORS):
-            self._ledger.release()
+            self._state_store.release()
 
-    def move(self, name: str, cursor: Cursor | None, parcel: Parcel = NO_PARCEL) -> None:
+    def move(self, name: str, cursor: Cursor | None, batch: MessageBatch = EMPTY_BATCH) -> None:
         if cursor == self.cursors.get(name):
             return
         text = cursor.text() if cursor else ''
-        self._ledger.move(name, self._texts.get(name, ''), text, parcel)
+        self._state_store.move(name, self._texts.get(name, ''), text, batch)
         if cursor:
             self._texts[name], self.cursors[name] = text, cursor
         else:
@@ -85,19 +85,19 @@ class Sender:
         queue = next((each.queue_name() for each in messages), None)
         while True:
             try:
-                parcel = self._courier.pack(messages)
-                self.move(name, as_sent(cursor, task_id, queue), parcel)
+                batch = self._publisher.pack(messages)
+                self.move(name, as_sent(cursor, task_id, queue), batch)
                 break
             except Superseded:
                 raise
             except Exception as error:
-                if not self._courier.recover_from(error):
+                if not self._publisher.recover_from(error):
                     return self._give_up(name, cursor, error)
                 self._wait_after(error)
-        if parcel.outbox:
-            self._outbox[name] = _Unconfirmed(parcel.outbox, messages_in(parcel.outbox), may_be_copy=False)
+        if batch.outbox:
+            self._outbox[name] = _Unconfirmed(batch.outbox, messages_in(batch.outbox), may_be_copy=False)
         self._trouble = ''
-        return self._courier.send_afterwards()
+        return self._publisher.send_afterwards()
 
     def empty_outbox(self) -> None:
         """One attempt for each entry, so that a full queue does not hold up the others."""
@@ -106,25 +106,25 @@ class Sender:
             try:
                 self._send_run(run)
             except Exception as error:
-                if self._courier.recover_from(error):
+                if self._publisher.recover_from(error):
                     trouble = self._log_problem(f'RabbitMQ does not take the run of {name}: {error!r}')
                     self._keep_lease()
                     continue
                 cursor = self.cursors.get(name)
                 if cursor:
                     self._give_up(name, cursor._replace(sent=cursor.sent - 1), error)
-            self._ledger.mark_sent(name, run.text)
+            self._state_store.mark_sent(name, run.text)
             self._outbox.pop(name, None)
         self._trouble = trouble
 
     def on_redis_error(self, error: Exception) -> None:
-        self._ledger.reconnect()
+        self._state_store.reconnect()
         self._log_problem(f'Redis does not take the state of the schedule: {error}')
 
     def _send_run(self, run: _Unconfirmed) -> None:
         may_be_copy, run.may_be_copy = run.may_be_copy, True
         while run.messages:
-            self._courier.send_stored(run.messages[0], may_be_copy)
+            self._publisher.send_stored(run.messages[0], may_be_copy)
             del run.messages[0]
 
     def _give_up(self, name: str, cursor: Cursor, error: Exception) -> None:
@@ -135,7 +135,7 @@ class Sender:
         """The first attempt follows at once: a connection may only have gone stale."""
         is_repeated = bool(self._trouble)
         self._log_problem(f'a due task waits until the broker takes it: {error!r}')
-        self._ledger.reconnect()
+        self._state_store.reconnect()
         self._keep_lease()
         if is_repeated:
             time.sleep(PAUSE_SECONDS)
@@ -144,7 +144,7 @@ class Sender:
         """Between attempts, each of which may take seconds."""
         self._go_on()
         with contextlib.suppress(*REDIS_ERRORS):
-            if self._ledger.hold(self._trouble):
+            if self._state_store.hold(self._trouble):
                 self.forget()
 
     def _log_problem(self, trouble: str) -> str:

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from ..early_ack_permits import EarlyAckPermits
     from ..failed_messages import FailedMessages
     from ..intake import Intake
-    from ..kept_logs.keeper import LogKeeper
+    from ..kept_logs.manager import LogManager
     from ..sent_canvases.step_endings import StepEndings
     from ..unique.primary_calls import PrimaryCalls
     from ..work_done import WorkDone
@@ -39,7 +39,7 @@ class Conclusion:
     failed_messages: FailedMessages
     requeues: Requeues
     work: WorkDone
-    logs: LogKeeper | None = None
+    logs: LogManager | None = None
     early: EarlyAckPermits | None = None
     primary_calls: PrimaryCalls | None = None
     canvas_steps: StepEndings | None = None

@@ -53,7 +53,7 @@ return 'Done'
 """.replace('ORPHANED_SECONDS', str(ORPHANED_SECONDS))
 
 
-class Parcel(NamedTuple):
+class MessageBatch(NamedTuple):
     """The messages of one run, in the form in which Redis takes them together with the cursor."""
 
     # With Redis as broker: the key of each list, and the text for it.
@@ -62,14 +62,14 @@ class Parcel(NamedTuple):
     outbox: str = ''
 
 
-NO_PARCEL = Parcel()
+EMPTY_BATCH = MessageBatch()
 
 
 class Superseded(Exception):
     """Another pod has the lease, or has moved a cursor. Nothing was written."""
 
 
-class Ledger:
+class StateStore:
     """Methods raise `REDIS_ERRORS`, and may be repeated afterwards."""
 
     def __init__(self, client: Redis, prefix: str, pod: Pod, app_name: str) -> None:
@@ -93,10 +93,10 @@ class Ledger:
     def read_outbox(self) -> dict[str, str]:
         return self._read(self._keys[2])
 
-    def move(self, name: str, before: str, after: str, parcel: Parcel = NO_PARCEL) -> None:
+    def move(self, name: str, before: str, after: str, batch: MessageBatch = EMPTY_BATCH) -> None:
         """Replaces a cursor and stores the messages, all or nothing. '' is no cursor. Raises `Superseded`."""
-        texts = [text for _, text in parcel.pushes]
-        self._call('move', [name, before, after, parcel.outbox, *texts], [key for key, _ in parcel.pushes])
+        texts = [text for _, text in batch.pushes]
+        self._call('move', [name, before, after, batch.outbox, *texts], [key for key, _ in batch.pushes])
 
     def mark_sent(self, name: str, text: str) -> None:
         self._call('sent', [name, text])

@@ -23,12 +23,12 @@ from ..redis_errors import REDIS_ERRORS
 from ..servers import TIMEOUTS, Servers
 from ..shared_with_operator import BEAT_SENDING_HEADER, SENT_ANEW_HEADER
 from .capture import Captured
-from .ledger import Parcel
+from .state_store import MessageBatch
 
 ANSWER_SECONDS = 5
 
 
-class Courier:
+class Publisher:
     def __init__(self, app: Celery, servers: Servers) -> None:
         self._servers = servers
         self._event_exchange = app.conf.event_exchange
@@ -39,15 +39,15 @@ class Courier:
         # Events and broadcasts of the latest parcel. Redis keeps neither, so they go once after the cursor has moved.
         self._afterwards: list[Callable[[], None]] = []
 
-    def pack(self, messages: Sequence[Captured]) -> Parcel:
+    def pack(self, messages: Sequence[Captured]) -> MessageBatch:
         """Declares the queues and finds the lists, as a publisher does. It sends nothing."""
         self._afterwards = [functools.partial(self._publish, each) for each in messages if self.is_event(each)]
         tasks = [each for each in messages if not self.is_event(each)]
         for message in tasks:
             self._declare(message)
         if self._servers.is_rabbitmq:
-            return Parcel(outbox=dumps([_stored(each) for each in tasks]) if tasks else '')
-        return Parcel(pushes=self._route(tasks))
+            return MessageBatch(outbox=dumps([_stored(each) for each in tasks]) if tasks else '')
+        return MessageBatch(pushes=self._route(tasks))
 
     def is_event(self, message: Captured) -> bool:
         return bool(message.exchange == self._event_exchange)

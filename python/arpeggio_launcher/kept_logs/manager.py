@@ -30,7 +30,7 @@ SPARE_SLOTS = 16
 ORPHAN_CHECKS = 10
 
 
-class LogKeeper:
+class LogManager:
     def __init__(self, pod: Pod, servers: Servers) -> None:
         self.capture = Capture(pod)
         self._pod = pod
