@@ -46,7 +46,7 @@ class DirectSender:
         return self._rule
 
     def send(
-        self, rule: DirectRule, plan: Plan, message: RunMessage, has_given_id: Callable[[Call], bool], of_call: Options
+        self, rule: DirectRule, plan: Plan, message: RunMessage, has_client_id: Callable[[Call], bool], of_call: Options
     ) -> bool:
         """False if the canvas has to go to the operator."""
         if len(message.body) > shared.MAX_CANVAS_BYTES:
@@ -59,8 +59,8 @@ class DirectSender:
             return False
         steps = list(run.recorded_steps())
         meta = json.dumps({'uid': uid, 'id': message.id, 'taskQueue': rule.task_queue, 'steps': steps})
-        given_ids = [call.options['task_id'] for call in plan.indexes if has_given_id(call)]
-        stored, reused = envelope_of(message.body, message.options), json.dumps(given_ids) if given_ids else ''
+        client_ids = [call.options['task_id'] for call in plan.indexes if has_client_id(call)]
+        stored, reused = envelope_of(message.body, message.options), json.dumps(client_ids) if client_ids else ''
         # `io/sent-canvases/redis/add.lua` describes these arguments.
         args = (*_script_head(rule), message.run_name, uid, len(steps), meta, stored, '', '', reused)
         if isinstance(plan.stages[0], Group) and len(plan.stages) > 1:

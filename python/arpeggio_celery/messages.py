@@ -88,7 +88,7 @@ class Messages:
                 del options[name]
         return after
 
-    def has_given_id(self, call: Call) -> bool:
+    def has_client_id(self, call: Call) -> bool:
         return call not in self._without_id
 
     def has_receivers(self) -> bool:

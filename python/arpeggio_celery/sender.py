@@ -62,7 +62,7 @@ class Sender:
         # A GroupResult subscribes to its members when it is made, which must be before they can end.
         results = results_of(app, steps)
         message = self._queue.message_for(written(steps), settings, _headers_of_run(calls))
-        if not (rule and plan and self._direct.send(rule, plan, message, messages.has_given_id, of_call)):
+        if not (rule and plan and self._direct.send(rule, plan, message, messages.has_client_id, of_call)):
             if plan and messages.has_receivers():
                 messages.announce()
                 message = message._replace(body=self._queue.message_for(written(steps), settings, {}).body)

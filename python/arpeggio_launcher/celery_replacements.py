@@ -23,7 +23,7 @@ from celery.worker import control, strategy
 from redis.connection import Connection
 
 from .app_import import find_app_or_refuse
-from .attempts.given_ids import ResultsOfGivenIds
+from .attempts.client_ids import ClientIdResults
 from .attempts.stopping import OwnRevocations
 from .changing_servers import ChangingServers
 from .chord_members import CLAIMS_BODY, replace_earlier_report, waiting_for_claim
@@ -138,7 +138,7 @@ def _in_the_result_store(parts: WorkerParts) -> Iterator[Replacement]:
     else:
         yield wrap('celery.backends.redis:RedisBackend.on_chord_part_return', replace_earlier_report)
     yield wrap('celery.backends.redis:RedisBackend.on_chord_part_return', count_member_when_back)
-    given = ResultsOfGivenIds()  # Before large values, so that it gets their references.
+    given = ClientIdResults()  # Before large values, so that it gets their references.
     one_trip = OneTripResults(parts.servers.results_url, given.second_keys)
     yield wrap('celery.backends.redis:RedisBackend.store_result', given.store_twice, one_trip.store)
     yield wrap('celery.backends.redis:RedisBackend._set', given.set_both)

@@ -27,7 +27,7 @@ OWN_MODULES = ('celery.backends.base', 'celery.backends.redis', replacing.__name
 
 class OneTripResults:
     def __init__(self, url: str, second_keys: dict[object, object]) -> None:
-        """Only the server at `url` is known to run scripts. `second_keys`: see `attempts/given_ids.py`."""
+        """Only the server at `url` is known to run scripts. `second_keys`: see `attempts/client_ids.py`."""
         self._url = url
         self._second_keys = second_keys
 

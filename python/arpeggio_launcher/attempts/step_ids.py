@@ -33,7 +33,7 @@ def step_header_of(fields: Any) -> Any:
     return fields.get(STEP_ID_HEADER) or (headers.get(STEP_ID_HEADER) if isinstance(headers, dict) else None)
 
 
-def given_step_of(task_id: object, fields: Any) -> str | None:
+def step_of_client_id(task_id: object, fields: Any) -> str | None:
     """The encoded id of a step whose message has an id that a client gave (`core/celery/step-id-header.ts`)."""
     header = step_header_of(fields) if hasattr(fields, 'get') else None
     is_of_task = isinstance(header, list) and header[1:] == [task_id] and is_step_id(header[0])
@@ -42,7 +42,7 @@ def given_step_of(task_id: object, fields: Any) -> str | None:
 
 def step_id_of(task_id: object, fields: Any) -> str | None:
     """The encoded id of a step, whatever id its message has. None for other tasks."""
-    return given_step_of(task_id, fields) or (str(task_id) if is_step_id(task_id) else None)
+    return step_of_client_id(task_id, fields) or (str(task_id) if is_step_id(task_id) else None)
 
 
 def wire_id_of(step_id: str, fields: Any) -> str:

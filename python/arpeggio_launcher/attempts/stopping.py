@@ -16,7 +16,7 @@ from ..intake import is_shutting_down
 from ..orders import Orders
 from ..running_tasks import snapshot_of
 from ..shared_with_operator import WITHDRAWN_KEY
-from .step_ids import given_step_of, is_step_id, replaced_step_of
+from .step_ids import step_of_client_id, is_step_id, replaced_step_of
 
 
 class Withdrawals:
@@ -53,7 +53,7 @@ class Withdrawals:
 
 
 def _step_of(request: Request) -> str:
-    return replaced_step_of(request) or given_step_of(request.id, request.request_dict) or str(request.id)
+    return replaced_step_of(request) or step_of_client_id(request.id, request.request_dict) or str(request.id)
 
 
 def _terminate(request: Request, consumer: Consumer) -> None:

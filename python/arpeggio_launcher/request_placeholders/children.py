@@ -16,8 +16,8 @@ class Child:
     """Has what a result store asks of a child. A `GroupResult` would subscribe to all its members."""
 
     def __init__(self, stored: list[Any]) -> None:
-        (given_id, self._parent), self._members = stored
-        self.id = given_id or uuid()
+        (client_id, self._parent), self._members = stored
+        self.id = client_id or uuid()
 
     def as_tuple(self) -> tuple[Any, Any]:
         return (self.id, self._parent), self._members

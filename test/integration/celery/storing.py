@@ -14,7 +14,7 @@ from celery import Celery
 from celery.app.task import Context
 from celery.backends.redis import RedisBackend
 
-from arpeggio_launcher.attempts.given_ids import ResultsOfGivenIds
+from arpeggio_launcher.attempts.client_ids import ClientIdResults
 from arpeggio_launcher.one_trip_results import OneTripResults
 from arpeggio_launcher.replacing import replace_all, wrap
 from arpeggio_launcher.shared_with_operator import STEP_ID_HEADER
@@ -110,7 +110,7 @@ def outcomes(url_without_scripts: str) -> dict[str, Any]:
 
 def compare(url_without_scripts: str) -> None:
     global one_trip
-    given = ResultsOfGivenIds()
+    given = ClientIdResults()
     store_result, target = RedisBackend.store_result, 'celery.backends.redis:RedisBackend.store_result'
     replace_all([wrap(target, given.store_twice), wrap('celery.backends.redis:RedisBackend._set', given.set_both)])
     of_celery = outcomes(url_without_scripts)

@@ -9,10 +9,10 @@ from celery.backends.redis import RedisBackend
 
 from .. import shared_with_operator as shared
 from ..large_values.results import Reference
-from .step_ids import given_step_of
+from .step_ids import step_of_client_id
 
 
-class ResultsOfGivenIds:
+class ClientIdResults:
     """Its entries last for one call. Only one task at a time has an id, so the pool's threads do not share any."""
 
     def __init__(self) -> None:
@@ -34,7 +34,7 @@ class ResultsOfGivenIds:
         def store(under: str, value: object) -> Any:
             return store_result(backend, under, value, state, traceback=traceback, request=request, **kwargs)
 
-        step_id = given_step_of(task_id, request)
+        step_id = step_of_client_id(task_id, request)
         if not step_id or hasattr(backend, 'is_of_app'):
             return store(task_id, result)
         if isinstance(result, Reference) and not result.is_binary and result.size <= shared.MOST_GIVEN_VALUE_BYTES:
