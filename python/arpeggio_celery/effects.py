@@ -22,7 +22,7 @@ COMPUTING = frozenset((
     're', 'sre', 'json', 'orjson', 'ujson', 'pickle', 'struct', 'codecs', 'binascii', 'zlib', 'unicodedata', 'decimal',
     'hashlib', 'md5', 'sha1', 'sha2', 'sha256', 'blake2', 'random', 'uuid', 'bisect', 'heapq', 'pydantic_core',
 ))  # fmt: skip
-ONLY_ASKING = frozenset(('getpid', 'gethostname', 'urandom', 'fspath', 'getcwd', 'uname', '_path_normpath'))
+READ_ONLY_CALLS = frozenset(('getpid', 'gethostname', 'urandom', 'fspath', 'getcwd', 'uname', '_path_normpath'))
 PLAIN_OWNERS = frozenset((dict, list, set, frozenset, tuple, str, bytes))
 STARTING_THREADS = frozenset(('start_new_thread', 'start_joinable_thread'))
 # These are stopped at their door. Stopped halfway, they would drop a connection or spoil the caller's transaction.
@@ -184,5 +184,5 @@ def _of_compiled(function: Any) -> str | None:
     else:
         kinds = (owner if issubclass(type(owner), type) else type(owner)).__mro__
         module = next((kind.__module__ for kind in reversed(kinds) if name in vars(kind)), 'builtins')
-    is_harmless = module.split('.')[0].lstrip('_') in COMPUTING or name in ONLY_ASKING
+    is_harmless = module.split('.')[0].lstrip('_') in COMPUTING or name in READ_ONLY_CALLS
     return None if is_harmless and name not in STARTING_THREADS else f'it calls {module}.{name}'

@@ -91,7 +91,7 @@ class Recorder:
     def _call(self, name: str, run: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
         from arpeggio_local import link
 
-        location = link.ask('place')
+        location = link.request('place')
         self._is_overdue = location['isOverdue']
         where = (location['path'], location.get('item'), location['attempt'], location['queue'], time_of(location['atMs']))
         call = Call(name, tuple(map(_as_it_is, args)), _as_it_is(kwargs), *where)

@@ -45,11 +45,11 @@ class Engine:
             os.environ.pop(SOCKET_VARIABLE, None)
             os.environ.update({} if before is None else {SOCKET_VARIABLE: before})
 
-    def ask(self, question: str, **fields: Any) -> Any:
+    def request(self, question: str, **fields: Any) -> Any:
         from arpeggio_local import link
 
         with self.linked():
-            return link.ask(question, **fields)
+            return link.request(question, **fields)
 
     def stop(self) -> None:
         from arpeggio_local import link

@@ -26,4 +26,4 @@ def arpeggio(request: pytest.FixtureRequest, _arpeggio_engine: Engine) -> Iterat
     from .testing import Workflows
 
     yield Workflows(_arpeggio_engine, str(request.node.fspath))
-    _arpeggio_engine.ask('forgetRuns')
+    _arpeggio_engine.request('forgetRuns')

@@ -124,7 +124,7 @@ class Run:
         self._is_broken = True
         self._work({'run': self._number, 'does': does, **more})
         self._is_broken = False
-        seen = self._engine.ask('look', run=self._number)
+        seen = self._engine.request('look', run=self._number)
         self._update_from(seen)
         for text in seen['warnings']:
             warnings.warn(text, stacklevel=3)
@@ -139,8 +139,8 @@ class Run:
         with self._engine.linked(), embedded(self._app), self._recorder.around_tasks(), endless.watching():
             runner = Runner(self._app, lets_through=OUTCOMES_OF_TESTS)
             try:
-                link.ask('move', **move)
-                for handed in iter(lambda: link.ask('next'), None):
+                link.request('move', **move)
+                for handed in iter(lambda: link.request('next'), None):
                     objection = endless.objection_to(handed['job'])
                     if objection:
                         raise WorkflowError(objection)

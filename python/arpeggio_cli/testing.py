@@ -86,7 +86,7 @@ class Workflows:
             'cache': cache and cache.name,
             **{key: value for key, value in options.items() if value is not None},
         }
-        answer = self._engine.ask('start', order=order)
+        answer = self._engine.request('start', order=order)
         if 'refusal' in answer:
             raise WorkflowError(answer['refusal'])
         return Run(self._engine, answer['run'], loaded, stubs, most_sent or DEFAULT_MAX_SENT)

@@ -31,8 +31,8 @@ def is_celery_app(app: object) -> bool:
 def require_celery_app(name: str, app: object) -> None:
     """Celery takes whatever a module calls `app`, which is often the web application."""
     if not is_celery_app(app):
-        way_out = 'write spec.celery.app as after celery -A, such as proj.worker or proj.main:celery'
-        refuse('AppNotImportable', f'{name} gives a {type(app).__name__}, which is no Celery app; {way_out}')
+        advice = 'write spec.celery.app as after celery -A, such as proj.worker or proj.main:celery'
+        refuse('AppNotImportable', f'{name} gives a {type(app).__name__}, which is no Celery app; {advice}')
 
 
 def explain(name: str, error: BaseException, *, has_pool: bool = True) -> str:

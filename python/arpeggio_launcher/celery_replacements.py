@@ -222,13 +222,13 @@ def _for_queues_of_rabbitmq(parts: WorkerParts) -> Iterator[Replacement]:
 def _on_redis(intake: RedisIntake, pod: Pod) -> Iterator[Replacement]:
     slots, lost = FreeSlots(intake, pod), intake.lost_connection
     yield wrap('celery.worker.consumer:Consumer.on_close', intake.forget_waiting, intake.keep_slots)
-    yield wrap('kombu.transport.redis:Channel._brpop_start', intake.ask_if_due)
-    yield wrap('kombu.transport.redis:Channel._brpop_read', intake.read_answer)
+    yield wrap('kombu.transport.redis:Channel._brpop_start', intake.fetch_if_due)
+    yield wrap('kombu.transport.redis:Channel._brpop_read', intake.read_reply)
     yield wrap('kombu.transport.redis:MultiChannelPoller.handle_event', intake.read_watcher)
     yield wrap('kombu.transport.redis:Transport.drain_events', slots.drain_briefly)
     yield wrap('kombu.transport.redis:MultiChannelPoller.on_readable', slots.read_and_set_timer)
     yield wrap('kombu.transport.redis:QoS.append', intake.count_as_delivered)
-    yield wrap('kombu.transport.redis:QoS.ack', intake.ask_after_end, lost.remove_now_or_later)
+    yield wrap('kombu.transport.redis:QoS.ack', intake.fetch_after_ack, lost.remove_now_or_later)
     yield wrap('kombu.transport.redis:QoS.reject', lost.return_now_or_later)
     yield wrap('kombu.transport.redis:QoS.restore_unacked', lost.restore_only_unbegun)
     yield wrap('kombu.transport.redis:Channel._do_restore_message', mark_as_unbegun, lost.keep_key_queue_position)

@@ -46,11 +46,11 @@ def _uuids(resource: str, count: int, env: Mapping[str, str]) -> list[str]:
     """MIG devices need UUIDs, since CUDA counts whole GPUs only. Other devices also have numbers from 0."""
     listed = env.get('NVIDIA_VISIBLE_DEVICES', '').split(',')
     if not listed[0].startswith(UUID_STARTS) and resource.startswith('nvidia.com/mig-'):
-        listed = _ask_nvidia_smi(resource, count)
+        listed = _query_nvidia_smi(resource, count)
     return listed if len(listed) == count and listed[0].startswith(UUID_STARTS) else []
 
 
-def _ask_nvidia_smi(resource: str, count: int) -> list[str]:
+def _query_nvidia_smi(resource: str, count: int) -> list[str]:
     try:
         text = subprocess.run(['nvidia-smi', '-L'], stdout=subprocess.PIPE, timeout=60, check=False).stdout.decode()
     except (OSError, subprocess.SubprocessError) as error:

@@ -19,11 +19,11 @@ def import_celery(pool_type: str) -> None:
     try:
         import celery
     except ImportError as error:
-        way_out = (
+        advice = (
             'install celery[redis], or name the right Python in spec.celery.command; '
             'if it was installed with Poetry or pip --user, add Home to spec.celery.keep'
         )
-        refuse('CeleryMissing', f'the image has no Celery for {sys.executable} ({error}): {way_out}')
+        refuse('CeleryMissing', f'the image has no Celery for {sys.executable} ({error}): {advice}')
     if tuple(celery.VERSION[:2]) < tuple(map(int, OLDEST_CELERY.split('.'))):
         refuse('CeleryTooOld', f'the image has Celery {celery.__version__}: {OLDEST_CELERY} or later is needed')
     try:
@@ -40,5 +40,5 @@ def import_celery(pool_type: str) -> None:
 def refuse_release(trouble: str) -> NoReturn:
     """Ends the worker, because its Celery is not built as the launcher expects."""
     celery, kombu, redis = (sys.modules[name].__version__ for name in ('celery', 'kombu', 'redis'))
-    way_out = f'install a Celery from {OLDEST_CELERY} to {NEWEST_CELERY}, or upgrade Arpeggio'
-    refuse('CeleryUnsupported', f'Celery {celery} with kombu {kombu} and redis {redis} {trouble}: {way_out}')
+    advice = f'install a Celery from {OLDEST_CELERY} to {NEWEST_CELERY}, or upgrade Arpeggio'
+    refuse('CeleryUnsupported', f'Celery {celery} with kombu {kombu} and redis {redis} {trouble}: {advice}')

@@ -10,6 +10,6 @@ def main() -> None:
     app = load_app()
     from .misfits import answer  # It imports Celery, which `load_app` has found.
 
-    fields = answer(app, link.ask('calls'))
+    fields = answer(app, link.request('calls'))
     sys.stdout.flush()
-    link.ask('ready', **fields)
+    link.request('ready', **fields)

@@ -29,7 +29,7 @@ def give_terminal_back() -> None:
     if LineSink.is_direct:
         LineSink.is_direct = False
         _read_from(None)
-        link.ask('leaveTerminal')
+        link.request('leaveTerminal')
 
 
 def stop_at_exceptions(app: Celery) -> None:
@@ -41,7 +41,7 @@ def stop_at_exceptions(app: Celery) -> None:
 def _with_terminal(terminal: int, interact: Callable[..., Any], debugger: pdb.Pdb, frame: Any, *args: Any) -> Any:
     if not LineSink.is_direct:
         end_lines()
-        link.ask('takeTerminal')
+        link.request('takeTerminal')
         LineSink.is_direct = True
         _read_from(terminal)
     try:

@@ -29,7 +29,7 @@ def seconds_of(text: str) -> float:
 
 def _shift(headers: dict[str, Any], shifted: Callable[[float, float], float]) -> None:
     names = [name for name in TIME_HEADERS if isinstance(headers.get(name), str)]
-    now_ms = link.ask('ownTime') if names else None
+    now_ms = link.request('ownTime') if names else None
     if now_ms is None:
         return
     for name in names:

@@ -20,7 +20,7 @@ class LinkError(Exception):
     """The command could not answer."""
 
 
-def ask(question: str, while_waiting: Callable[[], None] | None = None, **fields: object) -> Any:
+def request(question: str, while_waiting: Callable[[], None] | None = None, **fields: object) -> Any:
     path = os.environ.get(SOCKET_VARIABLE, _first_path)
     idle = _idle.setdefault((os.getpid(), path), [])
     try:

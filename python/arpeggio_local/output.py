@@ -74,7 +74,7 @@ _sinks = (LineSink(1, 'info'), LineSink(2, 'warn'))
 
 def emit_line(level: str, text: str) -> None:
     with contextlib.suppress(ConnectionError, FileNotFoundError):  # A thread of the app outlives the command.
-        link.ask('log', level=level, text=text)
+        link.request('log', level=level, text=text)
 
 
 def capture_streams() -> None:

@@ -37,7 +37,7 @@ def _report(attempt: Attempt) -> None:
     step_id = attempt.step_to_report()
     if step_id:
         text = json.dumps(attempt.event, separators=(',', ':'), default=str)
-        link.ask('note', id=record_id_of(step_id), text=text, order=attempt.order())
+        link.request('note', id=record_id_of(step_id), text=text, order=attempt.order())
 
 
 class NoInFlightRecord:
@@ -76,22 +76,22 @@ class LocalValues(ValueStore):
         super().__init__(urlsplit('memory://values'))
 
     def get(self, name: str) -> bytes:
-        text: str | None = link.ask('getValue', name=name)
+        text: str | None = link.request('getValue', name=name)
         if text is None:
             raise StoreRefused(f'it {GONE_VALUE}')
         return base64.b64decode(text)
 
     def put(self, name: str, content: bytes) -> None:
-        link.ask('putValue', name=name, base64=base64.b64encode(content).decode())
+        link.request('putValue', name=name, base64=base64.b64encode(content).decode())
 
 
 def read_kept(run: str, fields: list[str]) -> list[str | None]:
-    return list(link.ask('keptTexts', run=run, fields=fields))
+    return list(link.request('keptTexts', run=run, fields=fields))
 
 
 class LocalLargeResults(LargeResults):
     def _count_joined(self, backend: Any, run: str, key: str, member: str, size: int) -> int:
-        return int(link.ask('countJoined', run=run, key=key, member=member, bytes=size))
+        return int(link.request('countJoined', run=run, key=key, member=member, bytes=size))
 
     def _register_run(self, backend: Any, run: str) -> None:
         pass

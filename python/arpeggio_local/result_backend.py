@@ -59,31 +59,31 @@ class LocalBackend(KeyValueStoreBackend):
         return self.mget([key])[0]
 
     def mget(self, keys: Iterable[str]) -> list[bytes | None]:
-        return [text and _bytes_of(text) for text in link.ask('read', ids=list(keys)) or [None]]
+        return [text and _bytes_of(text) for text in link.request('read', ids=list(keys)) or [None]]
 
     def set(self, key: str, value: str | bytes) -> None:
-        link.ask('store', id=key, text=_text_of(value))
+        link.request('store', id=key, text=_text_of(value))
 
     def delete(self, key: str) -> None:
-        link.ask('forget', id=key)
+        link.request('forget', id=key)
 
     def set_chord_size(self, group_id: str, chord_size: int) -> None:
-        link.ask('expectMembers', groupId=group_id, members=chord_size)
+        link.request('expectMembers', groupId=group_id, members=chord_size)
 
     def add_to_chord(self, group_id: str, _result: object) -> None:
-        link.ask('addMember', groupId=group_id)
+        link.request('addMember', groupId=group_id)
 
     def apply_chord(self, header_result_args: tuple[str, Any], _body: object, **_: object) -> None:
         group_id, results = header_result_args
         # Looking into a generator would keep its tasks from being sent one by one.
         if type(results).__name__ != '_regen' and any(isinstance(each, GroupResult) for each in results):
-            link.ask('nestMembers', groupId=group_id, nesting=json.dumps(GroupResult(group_id, results).as_tuple()))
+            link.request('nestMembers', groupId=group_id, nesting=json.dumps(GroupResult(group_id, results).as_tuple()))
 
     def on_chord_part_return(self, request: Context, state: str, result: object, *_: object, **__: object) -> Any:
         if not (request.id and request.group):
             return None
         entry = _text_of(self.encode([1, request.id, state, self.encode_result(result, state)]))
-        whole = link.ask(
+        whole = link.request(
             'reportMember', groupId=request.group, taskId=request.id, index=request.group_index, entry=entry
         )
         if not whole:
@@ -103,7 +103,7 @@ class LocalBackend(KeyValueStoreBackend):
 
     def _give_up(self, body: Any, why: str) -> Any:
         """No task has failed, so nothing else would say it."""
-        link.ask('log', level='error', text=f'Celery cannot send {body["task"]}, the body of a chord: {why}')
+        link.request('log', level='error', text=f'Celery cannot send {body["task"]}, the body of a chord: {why}')
         return self.chord_error_from_stack(body, ChordError(why))
 
     def _values_of(self, entries: list[str], nesting: str | None) -> Any:

@@ -65,7 +65,7 @@ class Runner:
         request = self._request_of(job)
         if request is None:
             return
-        order = link.ask('begin', **self._about(job, request))
+        order = link.request('begin', **self._about(job, request))
         if order['does'] == 'Wait':
             return
         self._mention_own_store(request.task.name)
@@ -133,7 +133,7 @@ class Runner:
         if name in self._with_own_store:
             self._with_own_store.remove(name)
             on_cluster = 'on a cluster, a Workflow reads only the result store of its connection'
-            link.ask('log', level='warn', text=f'{name} has a backend of its own, which is not used here; {on_cluster}')
+            link.request('log', level='warn', text=f'{name} has a backend of its own, which is not used here; {on_cluster}')
 
     def _request_of(self, job: dict[str, Any]) -> Request | None:
         """None for a message that cannot be run. It has then failed."""
@@ -148,7 +148,7 @@ class Runner:
             self._app.backend.mark_as_failure(fields['id'], error)
             about = {'id': fields['id'], 'task': fields['task'], 'isOfWorkflow': is_of_workflow(fields['id'], fields)}
             said = 'NotRegistered' if isinstance(error, NotRegistered) else brief(error)
-            link.ask('end', tag=job['tag'], state='Raised', error=said, **about)
+            link.request('end', tag=job['tag'], state='Raised', error=said, **about)
             return None
         self._hook.watch(request)
         return request
@@ -182,7 +182,7 @@ def _report_end(job: dict[str, Any], request: Request, traceback: str | None = N
     end_lines()
     attempt = getattr(request, 'arpeggio_attempt', None)
     event = attempt.event if attempt else {'attempt': 'Returned'}
-    link.ask(
+    link.request(
         'end',
         tag=job['tag'],
         id=request.id,

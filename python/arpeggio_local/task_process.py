@@ -16,7 +16,7 @@ from celery.exceptions import SoftTimeLimitExceeded
 from . import link
 from .debugging import give_terminal_back
 from .job_request import HOSTNAME
-from .last_words import LastWords
+from .crash_trace import CrashTrace
 from .output import end_lines
 from .runner import Runner
 
@@ -29,11 +29,11 @@ def serve(app: Celery, runner: Runner, index: int) -> NoReturn:
     exit_now, code = os._exit, 1
     try:
         link.speaker = os.getpid()
-        last_words = LastWords()
+        crash_trace = CrashTrace()
         current_process().index = index
         process_initializer(app, HOSTNAME)
-        _install_signal_handlers(runner, last_words)
-        jobs = iter(lambda: link.ask('next'), None)
+        _install_signal_handlers(runner, crash_trace)
+        jobs = iter(lambda: link.request('next'), None)
         for job in itertools.islice(jobs, app.conf.worker_max_tasks_per_child or None):
             runner.run(job)
             give_terminal_back()
@@ -50,9 +50,9 @@ def serve(app: Celery, runner: Runner, index: int) -> NoReturn:
             exit_now(code)
 
 
-def _install_signal_handlers(runner: Runner, last_words: LastWords) -> None:
+def _install_signal_handlers(runner: Runner, crash_trace: CrashTrace) -> None:
     def terminate(*_: Any) -> None:
-        last_words.write()
+        crash_trace.write()
         raise Terminating
 
     def time_out(*_: Any) -> None:

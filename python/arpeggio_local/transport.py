@@ -29,7 +29,7 @@ class Channel(virtual.Channel):
             task_id = headers.get('id') or properties['correlation_id']
             about = {'id': task_id, 'isOfWorkflow': is_of_workflow(task_id, headers)}
             priority = self._get_message_priority(message)
-            link.ask('publish', text=dumps(message), queue=routing_key, priority=priority, **about)
+            link.request('publish', text=dumps(message), queue=routing_key, priority=priority, **about)
         elif exchange.endswith('.pidbox'):
             _control(loads(base64.b64decode(message['body'])))
         elif 'hostname' not in headers:  # That is one of Celery's events, to which nobody listens.
@@ -64,8 +64,8 @@ def _control(request: dict[str, Any]) -> None:
         _warn(f'remote control reaches no worker here, so {request["method"]} has no effect; only revoke has')
         return
     ids = request['arguments']['task_id']
-    link.ask('revoke', ids=ids if isinstance(ids, list) else [ids], terminate=bool(request['arguments']['terminate']))
+    link.request('revoke', ids=ids if isinstance(ids, list) else [ids], terminate=bool(request['arguments']['terminate']))
 
 
 def _warn(text: str) -> None:
-    link.ask('log', level='warn', text=text)
+    link.request('log', level='warn', text=text)

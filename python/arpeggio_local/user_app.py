@@ -60,7 +60,7 @@ def load_app() -> Any:
 
 def refuse(sentence: str, trace: str = '') -> NoReturn:
     sys.stdout.flush()
-    link.ask('refuse', sentence=sentence, traceback=trace)
+    link.request('refuse', sentence=sentence, traceback=trace)
     os._exit(2)
 
 

@@ -61,15 +61,15 @@ class Processes:
     def serve(self, worker: Any, runner: Any) -> None:
         from celery import signals
 
-        from .last_words import traceback_of
+        from .crash_trace import traceback_of
 
         spawns = self._settings['spawns'] or worker.app.conf.get('worker_pool_start_method') == 'spawn'
         start = self.spawn if spawns else lambda: self._fork(worker.app, runner)
         if not self._indexes:
             start()
         signals.worker_ready.send(sender=worker.consumer)
-        link.ask('ready', tasks=sorted(worker.app.tasks))
-        for order in iter(lambda: link.ask('order', self._report_ends), None):
+        link.request('ready', tasks=sorted(worker.app.tasks))
+        for order in iter(lambda: link.request('order', self._report_ends), None):
             if 'fate' in order:
                 runner.announce(order['job'], {**order['fate'], 'traceback': traceback_of(order['fate']['pid'])})
             else:
@@ -84,7 +84,7 @@ class Processes:
         words = [*self._words, json.dumps({**self._settings, 'index': index})]
         process = subprocess.Popen(words, pass_fds=[self._settings['terminal']], **self._start)  # type: ignore[call-overload]
         self._indexes[process.pid], self._spawned[process.pid] = index, process
-        link.ask('started', child=process.pid)
+        link.request('started', child=process.pid)
 
     def _fork(self, app: Any, runner: Any) -> None:
         from .task_process import serve
@@ -93,7 +93,7 @@ class Processes:
         if pid == 0:
             serve(app, runner, index)
         self._indexes[pid] = index
-        link.ask('started', child=pid)
+        link.request('started', child=pid)
 
     def _free_index(self) -> int:
         return min(set(range(len(self._indexes) + 1)) - set(self._indexes.values()))
@@ -106,4 +106,4 @@ class Processes:
             if ended:
                 del self._indexes[pid]
                 code = -os.WTERMSIG(status) if os.WIFSIGNALED(status) else os.WEXITSTATUS(status)
-                link.ask('exited', child=pid, status=human_status(code))
+                link.request('exited', child=pid, status=human_status(code))

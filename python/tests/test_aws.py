@@ -6,7 +6,7 @@ import pytest
 
 from arpeggio_launcher.large_values.object_store import ObjectStore, failure_of
 from arpeggio_launcher.large_values.store import StoreRefused
-from arpeggio_launcher.large_values.temporary_keys import TemporaryKeys, way_out_of_issuer
+from arpeggio_launcher.large_values.temporary_keys import TemporaryKeys, advice_for_issuer
 
 CASES = json.loads((Path(__file__).parents[2] / 'test/unit/connection/aws-cases.json').read_text())
 
@@ -30,4 +30,4 @@ def test_an_error_of_the_store_gets_the_advice_for_its_code(status, code, is_ref
 
 @pytest.mark.parametrize(('status', 'code', 'advice'), CASES['issuerErrors'])
 def test_an_error_of_the_issuer_gets_the_advice_for_its_code(status, code, advice):
-    assert advice in way_out_of_issuer(status, code)
+    assert advice in advice_for_issuer(status, code)

@@ -25,7 +25,7 @@ class Worker:
     def claim(self, most, at_work, ended=()):
         self.held.compare_record(list_of)
         self.in_flight.to_remove.update(ended)
-        inputs = self.held.ask(self.queues, STEPS, most, at_work, False, ended)
+        inputs = self.held.build_request(self.queues, STEPS, most, at_work, False, ended)
         pool = self.in_flight.client.connection_pool
         connection = pool.get_connection()
         try:

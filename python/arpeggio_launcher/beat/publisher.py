@@ -25,14 +25,14 @@ from ..shared_with_operator import BEAT_SENDING_HEADER, SENT_ANEW_HEADER
 from .capture import Captured
 from .state_store import MessageBatch
 
-ANSWER_SECONDS = 5
+REPLY_TIMEOUT_SECONDS = 5
 
 
 class Publisher:
     def __init__(self, app: Celery, servers: Servers) -> None:
         self._servers = servers
         self._event_exchange = app.conf.event_exchange
-        on_rabbitmq = {'read_timeout': ANSWER_SECONDS, 'write_timeout': ANSWER_SECONDS}
+        on_rabbitmq = {'read_timeout': REPLY_TIMEOUT_SECONDS, 'write_timeout': REPLY_TIMEOUT_SECONDS}
         connection = app.connection_for_write(transport_options=on_rabbitmq if servers.is_rabbitmq else TIMEOUTS)
         # It connects when it is first used.
         self.producer = Producer(connection, auto_declare=False)
@@ -59,7 +59,7 @@ class Publisher:
 
     def send_stored(self, message: Captured, may_be_copy: bool) -> None:
         marks = {BEAT_SENDING_HEADER: uuid.uuid4().hex, **({SENT_ANEW_HEADER: True} if may_be_copy else {})}
-        message._replace(headers={**message.headers, **marks}).publish_on(self._channel(), timeout=ANSWER_SECONDS)
+        message._replace(headers={**message.headers, **marks}).publish_on(self._channel(), timeout=REPLY_TIMEOUT_SECONDS)
 
     def recover_from(self, error: Exception) -> bool:
         """Whether another attempt may succeed."""

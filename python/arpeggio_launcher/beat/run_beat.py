@@ -108,14 +108,14 @@ class _Beat:
 
 def _check(make: Callable[..., Scheduler], service: Service) -> None:
     """Refuses a scheduler that cannot be loaded or guarded."""
-    way_out = 'correct spec.celery.beat.scheduler, or beat_scheduler of the app'
+    advice = 'correct spec.celery.beat.scheduler, or beat_scheduler of the app'
     try:
         kind = type(make(service, True))
     except (ImportError, AttributeError, ValueError) as error:
-        refuse('AppNotImportable', f'the scheduler {service.scheduler_cls} cannot be loaded ({error}): {way_out}')
+        refuse('AppNotImportable', f'the scheduler {service.scheduler_cls} cannot be loaded ({error}): {advice}')
     if any(each.__module__.startswith('redbeat.') for each in kind.__mro__):
-        way_out = 'set spec.celery.beat.scheduler to celery.beat:PersistentScheduler, which sends beat_schedule'
-        refuse('CeleryUnsupported', f'RedBeat has a lock and a loop of its own, so it may send twice: {way_out}')
+        advice = 'set spec.celery.beat.scheduler to celery.beat:PersistentScheduler, which sends beat_schedule'
+        refuse('CeleryUnsupported', f'RedBeat has a lock and a loop of its own, so it may send twice: {advice}')
     if hasattr(kind, '_get_crontab_exclude_query'):
         from django.db.models import Q
 

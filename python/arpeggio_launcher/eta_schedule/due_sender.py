@@ -15,10 +15,10 @@ from kombu import Connection
 
 from ..pod_status import log
 
-ANSWER_SECONDS = 10
+REPLY_TIMEOUT_SECONDS = 10
 # No further message is sent after this time, so that all are confirmed while they are still lent.
 BATCH_SECONDS = 10
-OPTIONS = {'confirm_publish': True, 'read_timeout': ANSWER_SECONDS, 'write_timeout': ANSWER_SECONDS}
+OPTIONS = {'confirm_publish': True, 'read_timeout': REPLY_TIMEOUT_SECONDS, 'write_timeout': REPLY_TIMEOUT_SECONDS}
 PROPERTIES = ('correlation_id', 'reply_to', 'priority', 'delivery_mode', 'expiration')
 
 
@@ -47,7 +47,7 @@ class DueSender:
     def _publish(self, queue: str, message: Message) -> bool:
         channel = self._connection.default_channel
         try:
-            channel.basic_publish(message, exchange='', routing_key=queue, mandatory=True, timeout=ANSWER_SECONDS)
+            channel.basic_publish(message, exchange='', routing_key=queue, mandatory=True, timeout=REPLY_TIMEOUT_SECONDS)
         except MessageNacked:
             return False  # The queue is full.
         except ChannelError:

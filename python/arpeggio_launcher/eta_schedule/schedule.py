@@ -95,12 +95,12 @@ class Schedule:
 
     def _release(self, send_due: SendDue | None) -> float:
         """Returns the seconds until it has to be called again."""
-        next_in_ms, receipt, loans = self._call('release', *self._queues)
-        if not loans or send_due is None:
+        next_in_ms, receipt, leased = self._call('release', *self._queues)
+        if not leased or send_due is None:
             return math.inf if next_in_ms < 0 else float(next_in_ms) / 1000
-        fates = send_due([(queue.decode(), text) for queue, _, text, _ in loans])
+        fates = send_due([(queue.decode(), text) for queue, _, text, _ in leased])
         # A message with an unknown fate stays lent, and is sent again when that is over.
-        known = [(queue, mark, int(fate)) for (queue, mark, *_), fate in zip(loans, fates) if fate is not None]
+        known = [(queue, mark, int(fate)) for (queue, mark, *_), fate in zip(leased, fates) if fate is not None]
         self._call('confirm', receipt, *(value for each in known for value in each))
         return 0 if all(fates) else math.inf
 

@@ -125,6 +125,6 @@ def failure_of(server: str, status: int, content: bytes) -> Exception:
         return StoreRefused(f'it {shared.GONE_VALUE}')
     is_refusal = status < 500 and status not in (408, 429) and code not in shared.PASSING_CODES
     name = code.split('.')[0] if is_refusal else code
-    way_out = shared.STORE_WAYS_OUT.get(name) or shared.OTHER_WAYS_OUT['ofRequest' if is_refusal else 'ofStore']
-    message = f'the value store at {server} answers {code}: {way_out}'
+    advice = shared.STORE_WAYS_OUT.get(name) or shared.OTHER_WAYS_OUT['ofRequest' if is_refusal else 'ofStore']
+    message = f'the value store at {server} answers {code}: {advice}'
     return StoreRefused(message) if is_refusal else OSError(message)

@@ -73,7 +73,7 @@ def _fetch(request: Request) -> Keys:
             text = answer.read().decode()
     except HTTPError as error:
         code = _field(error.read().decode(errors='replace'), 'Code')
-        raise OSError(f'{why}: it answers {code or error.code}; {way_out_of_issuer(error.code, code)}') from None
+        raise OSError(f'{why}: it answers {code or error.code}; {advice_for_issuer(error.code, code)}') from None
     except OSError as error:
         raise OSError(f'{why}: {error}') from None
     found = [_field(text, name) for name in ('AccessKeyId', 'SecretAccessKey', '(?:Session)?Token', 'Expiration')]
@@ -86,7 +86,7 @@ def _fetch(request: Request) -> Keys:
     return Keys(found[0], found[1], found[2], expires_at)
 
 
-def way_out_of_issuer(status: int, code: str) -> str:
+def advice_for_issuer(status: int, code: str) -> str:
     return ISSUER_WAYS_OUT.get(code) or ISSUER_WAYS_OUT['busy' if status >= 500 or status == 429 else 'other']
 
 

@@ -65,7 +65,7 @@ class KeyQueueFetcher:
         self._watch = ListWatch(in_flight.client, self._waker.hub, None, self._on_wake_up)
         self._waker.wake()
 
-    def ask_soon(self) -> None:
+    def fetch_soon(self) -> None:
         """For any thread."""
         self._due_at = 0
         self._waker.wake()
@@ -83,7 +83,7 @@ class KeyQueueFetcher:
 
     def _on_wake_up(self) -> None:
         self._wakes += 1
-        self.ask_soon()
+        self.fetch_soon()
 
     def _poll(self) -> None:
         if time.monotonic() >= self._due_at:
@@ -104,7 +104,7 @@ class KeyQueueFetcher:
         queues = sorted(queues, key=lambda queue: -(random.random() ** (1 / weights[queue])))
         limit = min(capacity.free, self._batch_size) if len(set(weights.values())) == 1 else 1
         try:
-            messages, facts = self._ask(queues, limit, capacity.at_work)
+            messages, facts = self._fetch(queues, limit, capacity.at_work)
         except REDIS_ERRORS as error:
             self._errors += 1
             if self._errors == 1:
@@ -117,9 +117,9 @@ class KeyQueueFetcher:
             self._plan(queues, messages, facts)
         self._deliver(messages)
 
-    def _ask(self, queues: list[str], limit: int, at_work: int) -> tuple[list[Taken], dict[str, Any]]:
+    def _fetch(self, queues: list[str], limit: int, at_work: int) -> tuple[list[Taken], dict[str, Any]]:
         held = self._messages.held
-        inputs = self._messages.ask(queues, limit, at_work)
+        inputs = self._messages.build_request(queues, limit, at_work)
         try:
             try:
                 answer = self._run('EVALSHA', TAKE_SHA, *inputs)

@@ -88,7 +88,7 @@ class KeyedIntake(RabbitIntake):
     def on_permit_released(self) -> None:
         fetcher = self._fetcher
         if fetcher:
-            fetcher.ask_soon()
+            fetcher.fetch_soon()
 
     def may_still_receive(self) -> bool:
         return super().may_still_receive() or self._keyed.may_still_receive()

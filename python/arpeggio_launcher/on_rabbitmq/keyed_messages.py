@@ -80,11 +80,11 @@ class KeyedMessages:
         # A worker that has never met such a queue compares nothing.
         self._is_used = False
 
-    def ask(self, queues: list[str], limit: int, at_work: int) -> list[Any]:
+    def build_request(self, queues: list[str], limit: int, at_work: int) -> list[Any]:
         """See `HeldMessages.ask`. What a lost answer has left in the books goes back first, to keep its place."""
         self._is_used = True
         self.compare()
-        return self.held.ask(queues, STEPS, limit, at_work, True, [])
+        return self.held.build_request(queues, STEPS, limit, at_work, True, [])
 
     def deliver(self, taken: Taken, tasks: Consumer) -> None:
         """What kombu does with a message of RabbitMQ."""

@@ -29,7 +29,7 @@ from .keyed_messages import KeyedMessage
 from .rabbit_record import RabbitRecord, Verdict, described
 from .subscriptions import Subscriptions
 
-ASK_SECONDS = 0.4
+POLL_SECONDS = 0.4
 # One worker at a time parks a queue, so that the order stays. After so long without a word, another one may.
 ALONE_MS = 5000
 PREFETCH_COUNT = 32
@@ -107,7 +107,7 @@ class Parking:
 
     def maintain(self, queues: list[str]) -> None:
         """Listens to those of the queues with rules by key that nobody else parks. Raises `REDIS_ERRORS`."""
-        if not (queues or self._listens or self._waiting) or time.monotonic() - self._asked_at < ASK_SECONDS:
+        if not (queues or self._listens or self._waiting) or time.monotonic() - self._asked_at < POLL_SECONDS:
             return
         self._asked_at = time.monotonic()
         self.park_waiting()
@@ -115,7 +115,7 @@ class Parking:
             self._follow(queue, False)
             del self._listens[queue]
         for queue in queues:
-            self._ask(queue, [], [])
+            self._call_park(queue, [], [])
             if self._listens[queue]:
                 self._subscriptions.listen_to_park(queue, self._prefetch_count)
 
@@ -135,7 +135,7 @@ class Parking:
         """Returns whether later messages of its queue may be parked now."""
         if hasattr(message, 'probe') and not message.probe.is_answered():
             return False
-        queue, answer = origin_of(message), self._ask_about(message)
+        queue, answer = origin_of(message), self._try_park(message)
         verdict = Verdict(answer['verdict'])
         if verdict is Verdict.UNSURE:
             message.known_copies, message.probe = answer['copies'], ChannelProbe(message.channel)
@@ -150,15 +150,15 @@ class Parking:
             self._acknowledge(message, verdict)
         return True
 
-    def _ask_about(self, message: Message) -> dict[str, Any]:
+    def _try_park(self, message: Message) -> dict[str, Any]:
         queue = origin_of(message)
         asked = {**described(message, queue), 'priority': message.properties.get('priority') or 0}
         if hasattr(message, 'known_copies'):
             asked['knownCopies'] = message.known_copies
-        answer: dict[str, Any] = self._ask(queue, [asked], [_text_of(message, queue)])['answers'][0]
+        answer: dict[str, Any] = self._call_park(queue, [asked], [_text_of(message, queue)])['answers'][0]
         if answer['verdict'] == 'Lost':
             message.headers.update(json.loads(answer['headers']))
-            answer = self._ask(queue, [{**asked, 'knowsLoss': True}], [_text_of(message, queue)])['answers'][0]
+            answer = self._call_park(queue, [{**asked, 'knowsLoss': True}], [_text_of(message, queue)])['answers'][0]
         return answer
 
     def _acknowledge(self, message: Message, verdict: Verdict) -> None:
@@ -169,7 +169,7 @@ class Parking:
             if verdict is Verdict.PARKED:
                 self._updates.setdefault('acknowledged', []).append(call)
 
-    def _ask(self, queue: str, messages: list[dict[str, Any]], texts: list[str]) -> dict[str, Any]:
+    def _call_park(self, queue: str, messages: list[dict[str, Any]], texts: list[str]) -> dict[str, Any]:
         """What has arrived is parked also beyond the bound: to give it back would let others overtake it."""
         updates, self._updates = self._updates, {}
         limit = self._subscriptions.max_priority_of(queue)

@@ -132,11 +132,11 @@ class RabbitRecord:
         with self._lock:
             self.flush()
             entry = entry_of(message, queue)
-            answer = self._ask_to_take(asked, entry)
+            answer = self._call_take(asked, entry)
             if answer['verdict'] == 'Lost':
                 message.headers.update(json.loads(answer['headers']))
                 entry = entry_of(message, queue)
-                answer = self._ask_to_take({**asked, 'knowsLoss': True}, entry)
+                answer = self._call_take({**asked, 'knowsLoss': True}, entry)
             verdict = Verdict(answer['verdict'])
             if verdict.is_entered:
                 self._held[tag] = Held(call, queue, entry)
@@ -312,7 +312,7 @@ class RabbitRecord:
         for held, is_kept in zip(lacking.values(), are_kept):
             held.is_returned = not is_kept
 
-    def _ask_to_take(self, asked: dict[str, Any], entry: str) -> dict[str, Any]:
+    def _call_take(self, asked: dict[str, Any], entry: str) -> dict[str, Any]:
         now_ms = int(time.time() * 1000)
         try:
             answers: list[dict[str, Any]] = json.loads(self._run(self._take, [asked], [entry], nowMs=now_ms))

@@ -59,10 +59,10 @@ class Fetcher:
         self._has_ended_since_request = False
         self._last_used: dict[str, int] = {}
 
-    def ask(self, queues: list[str], limit: int, at_work: int) -> None:
+    def fetch(self, queues: list[str], limit: int, at_work: int) -> None:
         limit = min(limit, self._batch_size) if self._is_order_known else 1
         self._has_ended_since_request = False
-        inputs = self._held.ask(queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all())
+        inputs = self._held.fetch(queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all())
         self.request = self._held.request
         script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
         self._has_sent_script = True

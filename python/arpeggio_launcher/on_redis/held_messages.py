@@ -58,7 +58,7 @@ class HeldMessages:
         self._compared = (self._doubts, in_flight.connections)
         self._comparing = threading.Lock()
 
-    def ask(
+    def build_request(
         self, queues: Sequence[str], steps: Sequence[str], most: int, at_work: int, is_round_robin: bool, ended: list[str]
     ) -> list[Any]:
         """Returns what follows the script in the command. `ended`: tags of `InFlightRecord.to_remove` that leave on the way."""

@@ -58,7 +58,7 @@ class RedisIntake(Intake):
         with contextlib.suppress(*REDIS_ERRORS):
             self.compare_record()
 
-    def ask_if_due(self, brpop_start: Callable[..., None], channel: Channel, *args: Any, **kwargs: Any) -> None:
+    def fetch_if_due(self, brpop_start: Callable[..., None], channel: Channel, *args: Any, **kwargs: Any) -> None:
         """kombu calls this in each turn of its loop in which it waits for no answer and has room for a message."""
         fetcher: Fetcher | None = getattr(channel, 'arpeggio_fetcher', None)
         if fetcher is None:
@@ -67,9 +67,9 @@ class RedisIntake(Intake):
             if self._held.is_unsure():
                 with contextlib.suppress(*REDIS_ERRORS):
                     self.compare_record()
-            self._ask(fetcher)
+            self._fetch(fetcher)
 
-    def read_answer(self, brpop_read: Callable[..., Any], channel: Channel, **options: Any) -> Any:
+    def read_reply(self, brpop_read: Callable[..., Any], channel: Channel, **options: Any) -> Any:
         fetcher = getattr(channel, 'arpeggio_fetcher', None)
         if fetcher is None:
             return brpop_read(channel, **options)
@@ -89,7 +89,7 @@ class RedisIntake(Intake):
         virtual.QoS.append(qos, message, message.delivery_tag)
         return None
 
-    def ask_after_end(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
+    def fetch_after_ack(self, ack: Callable[..., None], qos: QoS, tag: str) -> None:
         fetcher = self.fetcher
         if fetcher and fetcher.channel is qos.channel and self._may_wait(fetcher, tag):
             fetcher.acks.add(tag)
@@ -172,7 +172,7 @@ class RedisIntake(Intake):
             if queue.name not in self._orders.queue_rules:
                 yield from (tasks.channel._q_for_pri(queue.name, step) for step in tasks.channel.priority_steps)
 
-    def _ask(self, fetcher: Fetcher) -> None:
+    def _fetch(self, fetcher: Fetcher) -> None:
         channel, pod, weight_of = fetcher.channel, self._pod, self._orders.weight_of
         queues = channel._queue_cycle.consume(len(channel.active_queues))
         limit = channel.qos.can_consume_max_estimate() or 1
@@ -183,7 +183,7 @@ class RedisIntake(Intake):
         if self._orders.queue_rules and any(weight_of(queue) != 1 for queue in queues):
             # The queue that comes first is served first. Those with a higher weight come first more often.
             queues, limit = sorted(queues, key=lambda queue: -(random.random() ** (1 / weight_of(queue)))), 1
-        fetcher.ask(queues, max(1, limit), len(state.reserved_requests))
+        fetcher.fetch(queues, max(1, limit), len(state.reserved_requests))
 
     def _deliver(self, channel: Channel, taken: Taken) -> None:
         self._delivering = (None, taken.tag)

@@ -16,7 +16,7 @@ FOLDER = os.path.dirname(os.environ[SOCKET_VARIABLE])
 FRAME = re.compile(r'^  File "(.*)", line (\d+) in (.*)$', re.MULTILINE)
 
 
-class LastWords:
+class CrashTrace:
     """Covers crashes in libraries, `os._exit`, and signals. Only SIGKILL from outside leaves none."""
 
     def __init__(self) -> None:
