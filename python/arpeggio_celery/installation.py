@@ -60,7 +60,9 @@ def _wrap_celery() -> None:
     send_task, apply = Celery.send_task, Task.apply
 
     @functools.wraps(send_task)
-    def send_or_capture(app: Celery, name: str, args: Any = None, kwargs: Any = None, *more: Any, **options: Any) -> Any:
+    def send_or_capture(
+        app: Celery, name: str, args: Any = None, kwargs: Any = None, *more: Any, **options: Any
+    ) -> Any:
         draft = options.get('producer')
         if isinstance(draft, Draft):
             return draft.capture(app, name, args, kwargs, options)

@@ -93,7 +93,13 @@ class Recorder:
 
         location = link.request('place')
         self._is_overdue = location['isOverdue']
-        where = (location['path'], location.get('item'), location['attempt'], location['queue'], time_of(location['atMs']))
+        where = (
+            location['path'],
+            location.get('item'),
+            location['attempt'],
+            location['queue'],
+            time_of(location['atMs']),
+        )
         call = Call(name, tuple(map(_as_it_is, args)), _as_it_is(kwargs), *where)
         self.calls.append(call)
         try:

@@ -32,7 +32,9 @@ class AppSettings:
         self._servers = servers
         self.replaced = {**_for_delivery(pod, servers), **_for_broker(servers)}
         # Dictionaries of which the application keeps its other entries.
-        self.merged: dict[str, dict[str, Any]] = {'broker_transport_options': _broker_options(pod, servers, record_name)}
+        self.merged: dict[str, dict[str, Any]] = {
+            'broker_transport_options': _broker_options(pod, servers, record_name)
+        }
         results_options = dict(servers.results_sentinels, global_keyprefix=servers.results_prefix)
         # What reaches the result store of the connection.
         self.of_results = {**_for_results(servers), 'result_backend_transport_options': results_options}

@@ -56,7 +56,7 @@ from .result_store import (
 from .running_tasks import keep_running_jobs
 from .sentinel_failover import SentinelFailover
 from .step_replacements import replacements_for_steps
-from .unique.merged_calls import end_merged_calls, add_primary_id
+from .unique.merged_calls import add_primary_id, end_merged_calls
 from .unique.primary_calls import record_own_end
 from .worker_parts import WorkerParts
 

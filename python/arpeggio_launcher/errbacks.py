@@ -31,7 +31,9 @@ def call_with_own_exception(
     meta, again = (backend.get_task_meta(hint['stored']) for _ in range(2))
     if not isinstance(again['result'], BaseException):  # It has expired since the carrier read it.
         return call_errbacks(backend, request, exc, traceback)
-    return call_errbacks(backend, request, _errback_exception(meta['result'], again['result'], hint), meta.get('traceback'))
+    return call_errbacks(
+        backend, request, _errback_exception(meta['result'], again['result'], hint), meta.get('traceback')
+    )
 
 
 def let_tasks_be_errbacks(app: Celery) -> None:

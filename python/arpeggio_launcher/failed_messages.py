@@ -14,10 +14,10 @@ from kombu.utils.json import dumps
 
 from . import shared_with_operator as shared
 from .attempts.step_ids import is_of_workflow
-from .in_flight_record import InFlightRecord
 from .dead_letters import keep_dead_letter
 from .endings.ending import Ending
 from .eta_schedule.entries import text_on_rabbit
+from .in_flight_record import InFlightRecord
 from .message_origin import origin_of
 from .pod_status import log
 from .unknown_task import unknown_task_in

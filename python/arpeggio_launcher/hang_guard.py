@@ -64,7 +64,9 @@ class HangGuard:
             checks = checks + 1 if self._shared[PULSE] == seen else 0
             seen = self._shared[PULSE]
             if seen and checks >= MAX_MISSED_CHECKS and not self._shared[HAS_TASK]:
-                report_termination('WorkerStalled', 'the main process of this worker hangs, and has no task: it starts again')
+                report_termination(
+                    'WorkerStalled', 'the main process of this worker hangs, and has no task: it starts again'
+                )
                 for child in set(_children_of(worker)) - {os.getpid()}:
                     os.kill(child, signal.SIGKILL)
                 os.kill(worker, signal.SIGKILL)

@@ -16,7 +16,6 @@ from celery.worker.consumer import Consumer
 from celery.worker.worker import WorkController
 
 from .app_routes import AppRoutes
-from .in_flight_record import open_in_flight_record
 from .celery_replacements import replacements_for
 from .certificate_check import wait_for_right_certificates
 from .certificate_rules import disable_strict_check_for_ca_file
@@ -25,6 +24,7 @@ from .devices import share_devices
 from .eta_schedule.due_sender import DueSender
 from .hang_guard import HangGuard
 from .image_check import refuse_release
+from .in_flight_record import open_in_flight_record
 from .intake import is_shutting_down
 from .large_values.volume import Volume
 from .lease import RENEW_SECONDS

@@ -59,7 +59,9 @@ class Servers:
             addresses = split_urls(url)
             account, at, _ = addresses[0].netloc.rpartition('@')
             db = addresses[0].path.strip('/') or '0'
-            return ';'.join(f'sentinel://{account}{at}{address.netloc.rpartition("@")[2]}/{db}' for address in addresses)
+            return ';'.join(
+                f'sentinel://{account}{at}{address.netloc.rpartition("@")[2]}/{db}' for address in addresses
+            )
         url = plain_url(url)
         return url + '?' + urlencode(self.trust) if url.lower().startswith('rediss://') else url
 

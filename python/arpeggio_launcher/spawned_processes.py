@@ -15,11 +15,11 @@ from celery.app import trace
 from celery.app.utils import find_app
 from celery.worker.worker import WorkController
 
-from .in_flight_record import InFlightRecord
 from .celery_replacements import replacements_for
 from .certificate_rules import disable_strict_check_for_ca_file
 from .devices import share_devices
 from .hang_guard import HangGuard
+from .in_flight_record import InFlightRecord
 from .pod import Pod
 from .replacing import replace_all
 from .servers import Servers

@@ -15,10 +15,10 @@ from .large_values.streamed_lists import replace_with_streams
 from .replacing import Replacement, wrap
 from .request_placeholders.added_members import add_to_own_chord
 from .request_placeholders.around_tasks import (
+    add_placeholders_to_all_tasks,
     replace_without_placeholders,
     report_beside_result,
     retry_without_placeholders,
-    add_placeholders_to_all_tasks,
 )
 from .request_placeholders.own_ends import hold_own_end
 

@@ -9,7 +9,6 @@ from .app_settings import AppSettings
 from .attempts.observer import AttemptObserver
 from .attempts.record import Record, start_of_results
 from .attempts.stopping import Withdrawals
-from .in_flight_record import InFlightRecord
 from .endings.conclusion import Conclusion
 from .endings.request_hook import RequestHook
 from .endings.requeues import Requeues
@@ -18,6 +17,7 @@ from .eta_schedule.schedule import Schedule
 from .failed_messages import FailedMessages
 from .full_redis.policy import FullRedis
 from .hang_guard import HangGuard
+from .in_flight_record import InFlightRecord
 from .intake import Intake
 from .kept_logs.manager import LogManager
 from .large_values.object_store import ObjectStore
@@ -28,8 +28,8 @@ from .locked_out import LockedOut
 from .on_rabbitmq.keyed_intake import KeyedIntake
 from .on_redis.intake import RedisIntake
 from .orders import Orders
-from .retrying_publisher import RetryingPublisher
 from .pod import Pod
+from .retrying_publisher import RetryingPublisher
 from .second_result_store import SecondResultStore
 from .sent_canvases.claims import Claims
 from .sent_canvases.prepared_sending import PreparedSending
@@ -84,7 +84,14 @@ class WorkerParts:
         self.requests = RequestHook(conclusion, guard.on_request)
         self.withdrawals = Withdrawals(in_flight, orders)
         self.admission = Admission(
-            pod.slots, in_flight, self.withdrawals, self.intake, isolation, self.requests, self.attempts, self.primary_calls
+            pod.slots,
+            in_flight,
+            self.withdrawals,
+            self.intake,
+            isolation,
+            self.requests,
+            self.attempts,
+            self.primary_calls,
         )
         self.schedule = Schedule(in_flight, pod.queues)
         self.entries = (

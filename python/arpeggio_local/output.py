@@ -66,7 +66,9 @@ class LogSink(logging.Handler):
         except Exception:
             self.handleError(record)
             return
-        emit_line('error' if record.levelno >= logging.ERROR else 'warn' if record.levelno >= logging.WARN else 'info', text)
+        emit_line(
+            'error' if record.levelno >= logging.ERROR else 'warn' if record.levelno >= logging.WARN else 'info', text
+        )
 
 
 _sinks = (LineSink(1, 'info'), LineSink(2, 'warn'))

@@ -54,7 +54,9 @@ class Runner:
         record: Any = LocalRecord()
         in_flight: Any = NoInFlightRecord()
         requeues = LocalRequeues({name for name, task in self._tasks.items() if task.acks_late})
-        conclusion = Conclusion(in_flight, AttemptObserver(record, in_flight, HOSTNAME), in_flight, requeues, WorkDone())
+        conclusion = Conclusion(
+            in_flight, AttemptObserver(record, in_flight, HOSTNAME), in_flight, requeues, WorkDone()
+        )
         self._hook = RequestHook(conclusion, lambda: None)
         self._prepare_celery()
 
@@ -133,7 +135,9 @@ class Runner:
         if name in self._with_own_store:
             self._with_own_store.remove(name)
             on_cluster = 'on a cluster, a Workflow reads only the result store of its connection'
-            link.request('log', level='warn', text=f'{name} has a backend of its own, which is not used here; {on_cluster}')
+            link.request(
+                'log', level='warn', text=f'{name} has a backend of its own, which is not used here; {on_cluster}'
+            )
 
     def _request_of(self, job: dict[str, Any]) -> Request | None:
         """None for a message that cannot be run. It has then failed."""

@@ -14,9 +14,9 @@ from celery.concurrency.prefork import process_destructor, process_initializer
 from celery.exceptions import SoftTimeLimitExceeded
 
 from . import link
+from .crash_trace import CrashTrace
 from .debugging import give_terminal_back
 from .job_request import HOSTNAME
-from .crash_trace import CrashTrace
 from .output import end_lines
 from .runner import Runner
 

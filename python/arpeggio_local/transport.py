@@ -64,7 +64,9 @@ def _control(request: dict[str, Any]) -> None:
         _warn(f'remote control reaches no worker here, so {request["method"]} has no effect; only revoke has')
         return
     ids = request['arguments']['task_id']
-    link.request('revoke', ids=ids if isinstance(ids, list) else [ids], terminate=bool(request['arguments']['terminate']))
+    link.request(
+        'revoke', ids=ids if isinstance(ids, list) else [ids], terminate=bool(request['arguments']['terminate'])
+    )
 
 
 def _warn(text: str) -> None:

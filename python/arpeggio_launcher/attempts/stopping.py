@@ -16,7 +16,7 @@ from ..intake import is_shutting_down
 from ..orders import Orders
 from ..running_tasks import snapshot_of
 from ..shared_with_operator import WITHDRAWN_KEY
-from .step_ids import step_of_client_id, is_step_id, replaced_step_of
+from .step_ids import is_step_id, replaced_step_of, step_of_client_id
 
 
 class Withdrawals:

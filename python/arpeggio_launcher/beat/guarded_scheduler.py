@@ -17,9 +17,9 @@ from ..redis_errors import REDIS_ERRORS
 from .capture import Capture
 from .cursor import after_deadline, after_run, after_sighting, as_failed, put_into
 from .due_times import micros_of, now
-from .state_store import Superseded
 from .rows import SavedOneOffs, is_switched_off
 from .sender import Sender
+from .state_store import Superseded
 
 # How often the lease is renewed or asked for. A request to stop waits no longer.
 MAX_TICK_SECONDS = 0.5

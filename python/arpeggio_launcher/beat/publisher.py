@@ -18,8 +18,8 @@ from kombu import Producer
 from kombu.utils.encoding import ensure_bytes
 from kombu.utils.json import dumps, loads
 
-from ..retrying_publisher import disconnect, is_transient
 from ..redis_errors import REDIS_ERRORS
+from ..retrying_publisher import disconnect, is_transient
 from ..servers import TIMEOUTS, Servers
 from ..shared_with_operator import BEAT_SENDING_HEADER, SENT_ANEW_HEADER
 from .capture import Captured
@@ -59,7 +59,9 @@ class Publisher:
 
     def send_stored(self, message: Captured, may_be_copy: bool) -> None:
         marks = {BEAT_SENDING_HEADER: uuid.uuid4().hex, **({SENT_ANEW_HEADER: True} if may_be_copy else {})}
-        message._replace(headers={**message.headers, **marks}).publish_on(self._channel(), timeout=REPLY_TIMEOUT_SECONDS)
+        message._replace(headers={**message.headers, **marks}).publish_on(
+            self._channel(), timeout=REPLY_TIMEOUT_SECONDS
+        )
 
     def recover_from(self, error: Exception) -> bool:
         """Whether another attempt may succeed."""

@@ -23,10 +23,10 @@ from ..pod_status import clear_online_mark, log, refuse
 from ..replacing import Replacement, missing_targets, rely_on, replace_all, wrap
 from ..servers import Servers
 from .capture import Capture
-from .publisher import Publisher
 from .guarded_scheduler import WRAPPED, GuardedScheduler
-from .state_store import StateStore
+from .publisher import Publisher
 from .sender import Sender
+from .state_store import StateStore
 
 # A scheduler whose loop stands still for so long ends with a traceback, and its container starts again.
 HANGING_SECONDS = 120
@@ -60,7 +60,9 @@ class _Beat:
         os.environ.update(self._servers.variables())
         self._settings = AppSettings(pod, self._servers, 'beat')
         signals.import_modules.connect(self._settings.put_into_app, weak=False)
-        self._state_store = StateStore(self._servers.connect_to_in_flight_store(), self._servers.broker_prefix, pod, app_name)
+        self._state_store = StateStore(
+            self._servers.connect_to_in_flight_store(), self._servers.broker_prefix, pod, app_name
+        )
         self._capture = Capture(self._servers.broker_url)
         self._sender: Sender | None = None
         self._must_stop = False

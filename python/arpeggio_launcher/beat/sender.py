@@ -10,9 +10,9 @@ from typing import Callable, Sequence
 from ..pod_status import log, mark_online
 from ..redis_errors import REDIS_ERRORS
 from .capture import Captured
-from .publisher import Publisher, messages_in
 from .cursor import Cursor, as_failed, as_sent, cursor_in
-from .state_store import EMPTY_BATCH, StateStore, MessageBatch, Superseded
+from .publisher import Publisher, messages_in
+from .state_store import EMPTY_BATCH, MessageBatch, StateStore, Superseded
 
 PAUSE_SECONDS = 1
 STILL_WAITING = 'RabbitMQ has not taken the run before this one'

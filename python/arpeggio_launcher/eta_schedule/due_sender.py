@@ -47,7 +47,9 @@ class DueSender:
     def _publish(self, queue: str, message: Message) -> bool:
         channel = self._connection.default_channel
         try:
-            channel.basic_publish(message, exchange='', routing_key=queue, mandatory=True, timeout=REPLY_TIMEOUT_SECONDS)
+            channel.basic_publish(
+                message, exchange='', routing_key=queue, mandatory=True, timeout=REPLY_TIMEOUT_SECONDS
+            )
         except MessageNacked:
             return False  # The queue is full.
         except ChannelError:

@@ -55,7 +55,9 @@ class Schedule:
         in_flight = self._in_flight
         self.offered += 1
         *fields, text = entry
-        (verdict,) = self._call('store', in_flight.messages_key, in_flight.index_key, *fields, delay_seconds * 1000, text)
+        (verdict,) = self._call(
+            'store', in_flight.messages_key, in_flight.index_key, *fields, delay_seconds * 1000, text
+        )
         self._poll_within(delay_seconds)
         return str(verdict.decode())
 

@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING, Any, Callable, Sequence
 from celery import current_task
 from redis.exceptions import ResponseError
 
-from ..retrying_publisher import address_of, addresses_of
 from ..pod_status import log
+from ..retrying_publisher import address_of, addresses_of
 from ..servers import Servers
 from ..shared_with_operator import KEY_OVERHEAD_BYTES, STORE_IF_FREE_LUA
 from .refused_calls import (

@@ -56,7 +56,9 @@ class ExistingQueues:
         if not isinstance(answer, Difference):
             self._record_difference(queue, None)
             return answer
-        self._record_difference(queue, f'{queue} ({answer.name} is {answer.ours} in the app and {answer.theirs} in RabbitMQ)')
+        self._record_difference(
+            queue, f'{queue} ({answer.name} is {answer.ours} in the app and {answer.theirs} in RabbitMQ)'
+        )
         return declare(channel, queue=queue, passive=True, nowait=options.get('nowait', False))
 
     def _record_difference(self, queue: str, difference: str | None) -> None:

@@ -21,10 +21,10 @@ from celery.worker.request import Request
 from kombu.message import Message
 
 from ..redis_errors import REDIS_ERRORS
-from .record_entries import tag_of
 from .channel_probe import ChannelProbe
 from .rabbit_record import RELEASED, Answer, RabbitRecord, Verdict, may_be_copy
 from .record_batcher import RecordBatcher
+from .record_entries import tag_of
 
 LOST_ACK_SECONDS = 86_400
 # A connection without an answer is given up by then.

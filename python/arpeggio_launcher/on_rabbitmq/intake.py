@@ -16,8 +16,8 @@ from celery.worker.consumer import Consumer
 from celery.worker.consumer.tasks import Tasks
 from celery.worker.request import Request
 
-from ..in_flight_record import InFlightRecord
 from ..full_redis.refused_calls import is_redis_full
+from ..in_flight_record import InFlightRecord
 from ..intake import Intake, is_shutting_down
 from ..message_origin import origin_of
 from ..orders import Orders
@@ -26,12 +26,12 @@ from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..running_tasks import snapshot_of
 from ..suspects.isolation import Isolation
-from .record_entries import tag_of
 from .held_messages import HeldMessages, may_be_repeated_call
-from .rabbit_record import Batching, RabbitRecord, Verdict
 from .prefetch_count import PrefetchCount
 from .queue_limits import QueueLimits
+from .rabbit_record import Batching, RabbitRecord, Verdict
 from .record_batcher import PERMIT_SECONDS
+from .record_entries import tag_of
 from .subscriptions import Subscriptions
 
 # New servers drop a message of a quorum queue after twenty returns.
@@ -50,7 +50,9 @@ class RabbitIntake(Intake):
     _consumer: Consumer = None
     _dispatch: Callable[[Request], None]
 
-    def __init__(self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, start_of_results: str) -> None:
+    def __init__(
+        self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, start_of_results: str
+    ) -> None:
         super().__init__(pod, orders, isolation)
         synchronous = pod.options.get('synchronousQueues') or []
         batched = [queue for queue in pod.queues if queue not in synchronous]
@@ -237,7 +239,9 @@ class RabbitIntake(Intake):
     def _release_long_tasks(self) -> None:
         for request in [*self._in_work(), *self.rate_limits.waiting()]:
             message = request.message
-            is_held = not request.acknowledged and request not in self._released and getattr(message, 'record_tag', None)
+            is_held = (
+                not request.acknowledged and request not in self._released and getattr(message, 'record_tag', None)
+            )
             if is_held and time.monotonic() - message.entered_at >= self._release_seconds:
                 self.held.release(message)
                 self._released.add(request)

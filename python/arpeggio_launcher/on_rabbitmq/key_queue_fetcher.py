@@ -18,8 +18,8 @@ from ..orders import Orders
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import BELL_KEY, TAKE_FROM_REDIS_LUA
-from .loop_waker import LoopWaker
 from .keyed_messages import KeyedMessages
+from .loop_waker import LoopWaker
 from .parking import keyed_queues_of
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
@@ -144,7 +144,9 @@ class KeyQueueFetcher:
             self._wakes = 0
         waits = [0.0 if 'hasMore' in facts else facts.get('againMs', 1000 * IDLE_POLL_SECONDS) / 1000]
         waits += [each['againMs'] / 1000 for each in facts.get('limited', ()) if each['againMs']]
-        if min(waits) > 0 and (polls or not self._watch.watch([self._wake_list_prefix + queue for queue in sorted(queues)])):
+        if min(waits) > 0 and (
+            polls or not self._watch.watch([self._wake_list_prefix + queue for queue in sorted(queues)])
+        ):
             waits.append(POLL_SECONDS)
         self._due_at = min(self._due_at, time.monotonic() + min(waits))
 

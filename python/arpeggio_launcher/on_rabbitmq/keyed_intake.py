@@ -25,7 +25,7 @@ from ..redis_errors import REDIS_ERRORS
 from ..suspects.isolation import Isolation
 from ..unreadable.screening import Screening
 from .intake import RabbitIntake
-from .key_queue_fetcher import KeyQueueFetcher, Capacity
+from .key_queue_fetcher import Capacity, KeyQueueFetcher
 from .keyed_messages import KeyedMessage, KeyedMessages
 from .parking import Parking, keyed_queues_of
 
@@ -35,7 +35,13 @@ DELIVERY_SECONDS = 0.1
 
 class KeyedIntake(RabbitIntake):
     def __init__(
-        self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, screening: Screening, start_of_results: str
+        self,
+        pod: Pod,
+        in_flight: InFlightRecord,
+        orders: Orders,
+        isolation: Isolation,
+        screening: Screening,
+        start_of_results: str,
     ) -> None:
         super().__init__(pod, in_flight, orders, isolation, start_of_results)
         self._own_in_flight = in_flight
@@ -131,7 +137,9 @@ class KeyedIntake(RabbitIntake):
 
     def _start_taking(self) -> None:
         if self._fetcher is None and keyed_queues_of(self._consumer, self._orders):
-            self._fetcher = KeyQueueFetcher(self._consumer, self._own_in_flight, self._keyed, self._orders, self._capacity)
+            self._fetcher = KeyQueueFetcher(
+                self._consumer, self._own_in_flight, self._keyed, self._orders, self._capacity
+            )
 
     def _stop_taking(self) -> None:
         fetcher, self._fetcher = self._fetcher, None

@@ -22,8 +22,8 @@ from ..redis_errors import REDIS_ERRORS
 from ..shared_with_operator import DELIVERIES_HEADER, PRIORITY_SEPARATOR, YIELDED_HEADER
 from ..suspects.losses import count_in
 from ..unreadable.screening import Screening
-from .record_entries import call_of
 from .rabbit_record import RabbitRecord
+from .record_entries import call_of
 
 # The endings of a queue's lists. A message may come back to any: the lines know it by its id, and keep its urgency.
 STEPS = ('', *(f'{PRIORITY_SEPARATOR}{rank}' for rank in range(1, 10)))
@@ -67,7 +67,12 @@ class KeyedMessages:
     """Any thread may settle and compare."""
 
     def __init__(
-        self, in_flight: InFlightRecord, calls: RabbitRecord, screening: Screening, done_seconds: int, on_settled: Callable[[], None]
+        self,
+        in_flight: InFlightRecord,
+        calls: RabbitRecord,
+        screening: Screening,
+        done_seconds: int,
+        on_settled: Callable[[], None],
     ) -> None:
         """`on_settled` is called when a message has left, so that the next one of its key may begin."""
         self.held = HeldMessages(in_flight, uses_wake_lists=True)

@@ -22,11 +22,11 @@ from ..orders import Orders
 from ..pod import Pod
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
-from .record_entries import call_of
 from .channel_probe import ChannelProbe
 from .held_messages import UNSURE_SECONDS
 from .keyed_messages import KeyedMessage
 from .rabbit_record import RabbitRecord, Verdict, described
+from .record_entries import call_of
 from .subscriptions import Subscriptions
 
 POLL_SECONDS = 0.4
@@ -180,7 +180,9 @@ class Parking:
             if str(error) != self._troubles.get(queue):
                 self._troubles[queue] = str(error)
                 log(f'messages of {queue} cannot be parked in the Redis of the results now: {error}')
-            self._updates = {name: updates.get(name, []) + self._updates.get(name, []) for name in {*updates, *self._updates}}
+            self._updates = {
+                name: updates.get(name, []) + self._updates.get(name, []) for name in {*updates, *self._updates}
+            }
             for each in messages:
                 self._mark_unanswered(each['call'])
             raise

@@ -249,7 +249,9 @@ class RabbitRecord:
             self.flush()
             recorded = {tag.decode() for tag in self._in_flight.client.hkeys(self._in_flight.messages_key)}
             unknown = [tag for tag in recorded if not self.has(tag.rstrip(RELEASED))]
-            self._finished += [self._recover_lost_end(tag) for tag in unknown if not tag.startswith(self._keyed_tag_prefix)]
+            self._finished += [
+                self._recover_lost_end(tag) for tag in unknown if not tag.startswith(self._keyed_tag_prefix)
+            ]
             self.flush()
             lacking = {
                 tag: held
@@ -324,7 +326,9 @@ class RabbitRecord:
 
     def _run(self, script: Any, messages: Iterable[dict[str, Any]], texts: Iterable[str], **more: Any) -> Any:
         request = json.dumps({'now': round(time.time(), 3), 'messages': list(messages), **more}, ensure_ascii=False)
-        return script(keys=[self._in_flight.messages_key, self._in_flight.index_key], args=[self._worker, request, *texts])
+        return script(
+            keys=[self._in_flight.messages_key, self._in_flight.index_key], args=[self._worker, request, *texts]
+        )
 
 
 def may_be_copy(message: Message) -> bool:

@@ -62,7 +62,9 @@ class Fetcher:
     def fetch(self, queues: list[str], limit: int, at_work: int) -> None:
         limit = min(limit, self._batch_size) if self._is_order_known else 1
         self._has_ended_since_request = False
-        inputs = self._held.fetch(queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all())
+        inputs = self._held.build_request(
+            queues, self._steps, limit, at_work, self._is_round_robin, self.acks.take_all()
+        )
         self.request = self._held.request
         script = ('EVALSHA', TAKE_SHA) if self._has_sent_script else ('EVAL', TAKE_FROM_REDIS_LUA)
         self._has_sent_script = True
@@ -131,7 +133,11 @@ class Fetcher:
         self._batch_size = min(2 * self._batch_size, MAX_BATCH_SIZE) if 'hasMore' in facts else 1
         shut = [each for each in facts.get('limited', ()) if each['hasMessages'] and not each['count']]
         self.waits_for_capacity = bool(shut) or 'leavesSome' in facts or 'againMs' in facts
-        if 'hasMore' in facts or facts.get('againMs') == 0 or (self.waits_for_capacity and self._has_ended_since_request):
+        if (
+            'hasMore' in facts
+            or facts.get('againMs') == 0
+            or (self.waits_for_capacity and self._has_ended_since_request)
+        ):
             self.due_at = 0
             return
         waits = {each['queue']: each['againMs'] / 1000 for each in shut}
@@ -140,7 +146,9 @@ class Fetcher:
         is_watched = not polls and self.watch.watch(self._lists_of(set(request.queues) - set(waits)))
         # What waits by its key is in no list, so nothing wakes the worker when it may begin.
         for_key_queues = facts.get('againMs', math.inf) / 1000
-        self.due_at = time.monotonic() + min(IDLE_POLL_SECONDS if is_watched else POLL_SECONDS, for_key_queues, *waits.values())
+        self.due_at = time.monotonic() + min(
+            IDLE_POLL_SECONDS if is_watched else POLL_SECONDS, for_key_queues, *waits.values()
+        )
 
     def _lists_of(self, queues: set[str]) -> list[str]:
         """Those that had a message lately come first, then those without a priority."""

@@ -13,8 +13,8 @@ from typing import Any, Callable
 from kombu.transport.redis import MultiChannelPoller, Transport
 
 from ..pod import Pod
-from .intake import RedisIntake
 from .fetcher import Fetcher
+from .intake import RedisIntake
 
 # kombu asks for messages at the start of the loop's next turn.
 NEXT_PASS_SECONDS = 0.001

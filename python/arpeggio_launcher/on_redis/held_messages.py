@@ -12,8 +12,8 @@ import time
 from typing import Any, Callable, Iterable, NamedTuple, Sequence
 
 from .. import shared_with_operator as shared
-from ..in_flight_record import InFlightRecord
 from ..dead_letters import message_in
+from ..in_flight_record import InFlightRecord
 from ..stored_revokes import remember_revoked
 
 # No further message is added to an answer of this length. Redis serves nobody else while it copies them.
@@ -59,7 +59,13 @@ class HeldMessages:
         self._comparing = threading.Lock()
 
     def build_request(
-        self, queues: Sequence[str], steps: Sequence[str], most: int, at_work: int, is_round_robin: bool, ended: list[str]
+        self,
+        queues: Sequence[str],
+        steps: Sequence[str],
+        most: int,
+        at_work: int,
+        is_round_robin: bool,
+        ended: list[str],
     ) -> list[Any]:
         """Returns what follows the script in the command. `ended`: tags of `InFlightRecord.to_remove` that leave on the way."""
         self.abandon_request()

@@ -25,13 +25,15 @@ from ..redis_errors import REDIS_ERRORS
 from ..suspects.isolation import Isolation
 from ..unreadable.faults import envelope_in
 from ..unreadable.screening import Screening
+from .fetcher import Fetcher
 from .held_messages import HeldMessages, Taken
 from .lost_connection import LostConnection
-from .fetcher import Fetcher
 
 
 class RedisIntake(Intake):
-    def __init__(self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, screening: Screening) -> None:
+    def __init__(
+        self, pod: Pod, in_flight: InFlightRecord, orders: Orders, isolation: Isolation, screening: Screening
+    ) -> None:
         super().__init__(pod, orders, isolation)
         self._held = HeldMessages(in_flight)
         self.lost_connection = LostConnection(in_flight, self._held, orders)

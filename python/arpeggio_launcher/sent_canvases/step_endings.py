@@ -19,9 +19,9 @@ from celery.backends.base import Backend
 from celery.canvas import Signature
 from celery.exceptions import ChordError, NotRegistered, Reject
 
-from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
 from ..request_placeholders import placeholders
 from ..request_placeholders.children import Child, add_children
+from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
 from .claims import DUPLICATE, FAILED, GRANTED, STOPPED, SUCCEEDED, UNRECORDED, CanvasStep, Claims, canvas_step_of
 from .successors import drop_successors, hand_to_engine, has_changed_successors, remember_successors
 

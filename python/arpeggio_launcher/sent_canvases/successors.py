@@ -7,8 +7,8 @@ from typing import Any
 
 from celery.app.task import Context
 
-from ..shared_with_operator import CANVAS_HEADER, CLEARED_FIELD, FOLLOWS_HEADER
 from ..request_placeholders.placeholders import CLEARABLE, ChainChanged
+from ..shared_with_operator import CANVAS_HEADER, CLEARED_FIELD, FOLLOWS_HEADER
 
 # The attribute of a request with `chain`, `callbacks` and `chord` as the message had them.
 RECEIVED = 'arpeggio_received'

@@ -19,10 +19,10 @@ from celery.worker.worker import WorkController
 from .. import shared_with_operator as shared
 from ..attempts.observer import AttemptObserver
 from ..attempts.stopping import Withdrawals
-from ..in_flight_record import InFlightRecord
 from ..dead_letters import keep_dead_letter, message_in
 from ..endings.ending import Ending, brief
 from ..endings.request_hook import RequestHook
+from ..in_flight_record import InFlightRecord
 from ..intake import Intake
 from ..pod_status import log
 from ..redis_errors import REDIS_ERRORS
@@ -86,7 +86,9 @@ class Admission:
         suspicion = isolation.suspicion_in(headers)
         if suspicion or isolation.running or isolation.waiting:
             isolation.acquit_ended()
-            if self._others_beside(request) >= isolation.max_concurrency(suspicion.concurrency if suspicion else self.slots):
+            if self._others_beside(request) >= isolation.max_concurrency(
+                suspicion.concurrency if suspicion else self.slots
+            ):
                 self._wait_for_others(worker, request)
                 return False
             self.in_flight.mark_begun(self.intake.tag_of(request))

@@ -17,8 +17,8 @@ from kombu.exceptions import DecodeError
 from kombu.message import Message
 from kombu.utils.json import dumps
 
-from ..in_flight_record import InFlightRecord
 from ..dead_letters import keep_dead_letter, message_in
+from ..in_flight_record import InFlightRecord
 from ..intake import is_shutting_down
 from ..message_origin import origin_of
 from ..on_rabbitmq.record_entries import entry_of

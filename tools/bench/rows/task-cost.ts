@@ -99,7 +99,7 @@ async function totalsOf(contenders: readonly Contender[], redisUrl: string, opti
 function launcherWithoutRecord(): Launcher {
   const [sources, path] = [pythonSources(), 'arpeggio_launcher/attempts/observer.py'];
   let text = sources[path] ?? '';
-  for (const method of ['note_start', 'note_end']) {
+  for (const method of ['on_start', 'on_end']) {
     const head = new RegExp(`^ {4}def ${method}\\(.*:\n`, 'm');
     if (!head.test(text)) throw new Error(`${path} no longer has ${method}`);
     text = text.replace(head, '$&        return\n');
