@@ -5,8 +5,8 @@ does not start, and its pool names it (`CeleryUnsupported`).
 `step_replacements.py` has those that `arpeggio run` needs too.
 
 Some attributes of single objects are replaced as well:
-- of each task `run` (`task_wrappers.py`), and its own `__call__` and `before_start` (`request_placeholders/around_tasks.py`,
-  `unique/primary_calls.py`, `sent_canvases/step_endings.py`)
+- of each task `run` (`task_wrappers.py`), and its own `__call__` and `before_start`
+  (`request_placeholders/around_tasks.py`, `unique/primary_calls.py`, `sent_canvases/step_endings.py`)
 - `store_result` of an app's own result store, and `run` of `celery.accumulate` (`second_result_store.py`)
 - of the consumer `on_task_request` and `qos` (`on_rabbitmq/intake.py`), and `timer` while the handler of a task is made
   (`eta_schedule/early_messages.py`)

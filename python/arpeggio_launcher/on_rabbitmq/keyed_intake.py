@@ -1,7 +1,7 @@
 """Adds the queues with `perKey` or `unique` to the intake of a worker on RabbitMQ.
 
-Their messages go to Redis first (`parking.py`), and come from there (`key_queue_fetcher.py`). A worker asks Redis as soon as a
-slot is free, so these queues would get every slot. They take turns with those that RabbitMQ delivers instead.
+Their messages go to Redis first (`parking.py`), and come from there (`key_queue_fetcher.py`). A worker asks Redis as
+soon as a slot is free, so these queues would get every slot. They alternate with those that RabbitMQ delivers instead.
 """
 
 from __future__ import annotations

@@ -86,7 +86,7 @@ class KeyedMessages:
         self._is_used = False
 
     def build_request(self, queues: list[str], limit: int, at_work: int) -> list[Any]:
-        """See `HeldMessages.ask`. What a lost answer has left in the books goes back first, to keep its place."""
+        """See `HeldMessages.build_request`. Messages of a lost reply are requeued first, to keep their position."""
         self._is_used = True
         self.compare()
         return self.held.build_request(queues, STEPS, limit, at_work, True, [])

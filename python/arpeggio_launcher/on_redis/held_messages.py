@@ -67,7 +67,7 @@ class HeldMessages:
         is_round_robin: bool,
         ended: list[str],
     ) -> list[Any]:
-        """Returns what follows the script in the command. `ended`: tags of `InFlightRecord.to_remove` that leave on the way."""
+        """Returns what follows the script in the command. `ended`: tags of `InFlightRecord.to_remove` to remove too."""
         self.abandon_request()
         self.request = Request(queues, steps, self._known_below, most, at_work, ended)
         in_flight = self._in_flight

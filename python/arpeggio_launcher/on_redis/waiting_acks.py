@@ -1,6 +1,7 @@
 """Lets the acknowledgement of an ended task travel with the next request for messages, if that follows at once.
 
-Its tag is in `InFlightRecord.to_remove` until Redis has confirmed it. So if all else fails, the next report removes the entry.
+Its tag is in `InFlightRecord.to_remove` until Redis has confirmed it. So if all else fails, the next report removes
+the entry.
 """
 
 from __future__ import annotations
