@@ -78,7 +78,7 @@ class FullRedis:
             return handler
         if any(len(words) > MAX_APP_COMMAND_WORDS for words, _ in call.commands):
             return None
-        return self._write_for_app if _server_of(pool) in (self._books_server, self._results_server) else None
+        return self._write_for_app if _server_of(pool) in (self._broker_server, self._results_server) else None
 
     def pool_of_channel(self, get_pool: Callable[..., Any], channel: Channel, *args: Any, **kwargs: Any) -> Any:
         pool = get_pool(channel, *args, **kwargs)
@@ -112,11 +112,11 @@ class FullRedis:
 
     def _write_for_app(self, call: RefusedCall) -> list[Any]:
         """Other writes than a lock's do not wait: the task may hold a lock that expires, or may not need the write."""
-        is_beside_books = _server_of(call.client.connection_pool) == self._books_server
-        own_key = self._books_key if is_beside_books else self._results_key
+        is_on_broker_server = _server_of(call.client.connection_pool) == self._broker_server
+        own_key = self._broker_key if is_on_broker_server else self._results_key
         try:
             replies = _try_reserve(call, own_key, APP_RESERVE)
-            if replies is None and is_beside_books and self._charge_to_message(call):
+            if replies is None and is_on_broker_server and self._charge_to_message(call):
                 replies = run_in_script(call.client, call.commands, APP_BOUNDED, own_key)
         except ResponseError:  # The app's account may not run the script, so nothing was written.
             raise call.error from None
@@ -130,7 +130,7 @@ class FullRedis:
         """The consumer must not wait. It writes only the end and the errbacks of a message that it will acknowledge."""
         return not current_task and self._consumer == (os.getpid(), threading.get_ident())
 
-    def _write_or_wait(self, call: RefusedCall, own_key: str, is_beside_books: bool) -> list[Any]:
+    def _write_or_wait(self, call: RefusedCall, own_key: str, is_on_broker_server: bool) -> list[Any]:
         replies = _try_reserve(call, own_key, RESERVE)
         if replies is not None:
             return replies
